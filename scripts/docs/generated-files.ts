@@ -79,7 +79,12 @@ function errorTables(): Tables {
 function gateTables(): Tables {
   const header = ["Code", "Severity", "Fails when", "Fix"];
   const entriesOf = ([code, row]: readonly [string, GateRow]) =>
-    [row, ...(row.otherCases ?? [])].map(({ severity, when, fix }) => [`\`${code}\``, severity, when, fix]);
+    [row, ...(row.otherCases ?? [])].map(({ severity, when, fix }) => [
+      `\`${code}\``,
+      row.isSurprise && severity.includes("warning") ? `${severity} (surprise)` : severity,
+      when,
+      fix,
+    ]);
   return Object.fromEntries(
     Object.entries(gateSubjects).map(([name, rows]) => [
       name,

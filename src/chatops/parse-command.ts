@@ -123,11 +123,13 @@ function readCommit(
   [word, second]: readonly Word[],
 ): Pick<Command, "commit" | "planId"> {
   if (word === undefined) return {};
-  if (!usesCommit)
+  const isPlanId = /^@plan-[0-9a-f]{12}$/.test(word.text);
+  // `continue` keeps the commit of its operation, but has a plan of its own.
+  if (!usesCommit && !(isPlanId && name === "continue"))
     throw new ParseError("argument_surplus", `${name} doesn't accept a commit`, word, { hint: "Remove it." });
   if (second !== undefined) throw new ParseError("argument_surplus", "A command takes only one commit", second);
   if (/^@[0-9a-f]{7,64}$/i.test(word.text)) return { commit: word.text.slice(1).toLowerCase() };
-  if (/^@plan-[0-9a-f]{12}$/.test(word.text)) return { planId: word.text.slice("@plan-".length) };
+  if (isPlanId) return { planId: word.text.slice("@plan-".length) };
 
   const hint = "Write @ and at least 7 characters of the SHA, such as @3f9a1c2.";
   throw new ParseError("value_invalid", "This isn't a commit SHA", word, { hint });

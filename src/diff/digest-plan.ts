@@ -43,14 +43,8 @@ export function digestPlan({ revision, command, nodes, more = {} }: DigestInput)
  *
  * @param others identifies anything else that the plan writes
  * @param proposal the commit of a pull request. Without it, equal ids of two commits could confirm a guessed secret.
- * @returns undefined for a command that doesn't compare the nodes with Git
  */
-export function planIdOf(
-  configs: readonly NodeConfigs[],
-  others: readonly unknown[],
-  proposal = "",
-): string | undefined {
-  if (configs.length === 0) return undefined;
+export function planIdOf(configs: readonly NodeConfigs[], others: readonly unknown[], proposal = ""): string {
   const nodes = configs.toSorted((a, b) => (a.name < b.name ? -1 : 1));
   const targets = nodes.map(({ desired, live }) => [desired?.node.address, sha256(live?.persistentConfig ?? "")]);
   const digest = digestPlan({ revision: proposal, command: "", nodes, more: { others: [targets, others].join() } });

@@ -16,12 +16,8 @@ export function requireConsent(
   const accepted = `Accepted with \`--allow ${consent}\`. ${consentReasons[consent]}`;
   if (allow.includes(consent)) return { ...finding, consent, severity: "warning", hint: accepted };
 
-  const offer = offerOf(consent);
+  const offer = `To accept the risk, run \`<command> --allow ${consent}\`.`;
   return { ...finding, consent, severity: "error", hint: hint === undefined ? offer : `${hint} ${offer}` };
-}
-
-function offerOf(consent: ConsentName): string {
-  return `To accept the risk, run \`<command> --allow ${consent}\`.`;
 }
 
 /** Checks whether the offered command gets past this finding. */
@@ -32,22 +28,32 @@ export function listNeededConsents(findings: readonly GateFinding[]): readonly C
   return [...new Set(errorsOf(findings).flatMap(({ consent }) => consent ?? []))];
 }
 
+/** Matches a sentence that offers a consent, and captures the consent. All offers begin with "To". */
+const offerPattern = /\bTo [^.`]* run `[^`]* --allow ([\w-]+)`\./;
+
+/** Returns the name for `--allow` that a finding's hint offers. */
+export function offeredConsent({ hint = "" }: GateFinding): string | undefined {
+  return offerPattern.exec(hint)?.[1];
+}
+
 /**
- * Removes the offers to accept a risk if the plan has an error that no consent can override. Errors stay errors.
+ * Removes each offer to accept a risk if its command would still be refused for another error. Errors stay errors.
  *
  * For example, a config without its keys is invalid, and also changes the CA. `--allow keys` wouldn't help, and would
  * teach the user to accept a risk that is only a side effect of the real problem.
  */
 export function withoutUselessOffers(findings: readonly GateFinding[]): readonly GateFinding[] {
-  return errorsOf(findings).every(canBeAccepted) ? findings : findings.map(withoutOffer);
+  const waysOut = errorsOf(findings).flatMap((error) => (canBeAccepted(error) ? [] : [offeredConsent(error)]));
+  const isUseful = (finding: GateFinding) => waysOut.every((name) => name && name === offeredConsent(finding));
+  return findings.map((finding) => (isUseful(finding) ? finding : withoutOffer(finding)));
 }
 
 /** Removes the offer to accept a finding. An error that a repair tolerates is a warning with such an offer. */
 export function withoutOffer(finding: GateFinding): GateFinding {
   const { severity, consent, hint = "" } = finding;
-  if (consent === undefined) return finding;
+  if (offeredConsent(finding) === undefined) return finding;
 
-  const advice = hint.replace(offerOf(consent), "").trim() || undefined;
+  const advice = hint.replace(offerPattern, "").trim() || undefined;
   return { ...finding, hint: advice, consent: severity === "error" ? undefined : consent };
 }
 

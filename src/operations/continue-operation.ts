@@ -7,11 +7,12 @@
  */
 
 import { leaderRaftIndex } from "../health/etcd-members.ts";
+import { listSurpriseIds } from "../health/surprises.ts";
 import { UserError } from "../shared/errors.ts";
 import { executePlan } from "./engine/execute-plan.ts";
 import { invalidJournal } from "./engine/gates/gate-lock.ts";
 import { type OperationContext, openOperation } from "./engine/open-operation.ts";
-import { changedParts, planChanged } from "./engine/planning/compare-digests.ts";
+import { findChange } from "./engine/planning/compare-digests.ts";
 import type { ExecutablePlan } from "./engine/planning/executable-plan.ts";
 import type { OperateOptions, OperatePorts, OperationResult } from "./engine/planning/operation-spec.ts";
 import { releaseOnError } from "./execution/journal-lease.ts";
@@ -113,10 +114,13 @@ async function replanUnderLock(
 
   const { id, startedAt } = record;
   // Store the digest of the latest approval, which the next run inherits if this run hands the operation over.
-  const previous = { ...recordWithCurrentJobs, digest: approval?.digest ?? record.digest };
+  const digest = approval?.digest ?? record.digest;
+  const confirmed = approval ? listSurpriseIds(plan.prepared.findings) : [];
+  const acceptedSurprises = [...new Set([...(record.acceptedSurprises ?? []), ...confirmed])];
+  const previous = { ...recordWithCurrentJobs, digest, acceptedSurprises };
   const context = openOperation({ id, spec, plan, ports, options, startedAt, previous });
   if (refusal !== undefined || approval === undefined) return { context, refusal };
-  return { context, refusal: planChanged(changedParts(approval, resumeDigest)) };
+  return { context, refusal: findChange(approval, { ...plan.prepared, digest: resumeDigest }) };
 }
 
 function heldBy(name: string): UserError {

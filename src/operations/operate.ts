@@ -5,14 +5,14 @@
  */
 
 import type { Command } from "../chatops/command.ts";
-import { planIdOf, sha256 } from "../diff/digest-plan.ts";
+import { sha256 } from "../diff/digest-plan.ts";
 import { withoutUselessOffers } from "../health/require-consent.ts";
 import { acquireLock, awaitLock } from "./engine/acquire-lock.ts";
 import { executePlan, refuse } from "./engine/execute-plan.ts";
 import { mayIgnoreManualLock } from "./engine/gates/gate-lock.ts";
 import { openOperation } from "./engine/open-operation.ts";
 import { beforeApproval } from "./engine/planning/before-approval.ts";
-import { acceptedPrefix, changedParts, jobsPart, planChanged } from "./engine/planning/compare-digests.ts";
+import { findChange } from "./engine/planning/compare-digests.ts";
 import type {
   ApprovedPlan,
   OperateOptions,
@@ -26,8 +26,8 @@ import { repairsApi } from "./engine/planning/plan-repair.ts";
 import { prepare, prepareWithRetries } from "./engine/prepare.ts";
 import { reasonOf } from "./execution/execution.ts";
 import { releaseOnError } from "./execution/journal-lease.ts";
+import { identifyPlan } from "./identify-plan.ts";
 import { withWorkaround } from "./plan-workaround.ts";
-import { objectTitle } from "./state/object-change.ts";
 import { compactTime } from "./steps/take-snapshot.ts";
 import { definitionOf } from "./table.ts";
 
@@ -53,42 +53,8 @@ export async function prepareOperation(
   const isReviewed = spec.isReviewed || command.planId !== undefined;
   const { prepared } = await prepare(definitionOf(spec.command), { ...spec, isReviewed }, unapprovedPorts, { signal });
   const plan = await withWorkaround(prepared, spec, unapprovedPorts, { signal });
-  return withPlanId({ ...plan, findings: withoutUselessOffers(plan.findings) }, spec);
-}
-
-/**
- * Adds the plan's ID, and an error if the command refers to a different plan ID.
- * A report can suggest a command that includes this ID, so that the command only runs the plan that the user has read.
- */
-function withPlanId(plan: OperationPlan, spec: OperationSpec): OperationPlan {
-  const command: Command = spec.command;
-  // A suggested command can add a consent that changes the action on an object, so the ID only covers object names.
-  const extraIdParts = [
-    plan.digest.parts[jobsPart],
-    plan.objects?.map(objectTitle).sort(),
-    ...(plan.manualChanges ?? []).map(({ id }) => id),
-    ...Object.keys(plan.digest.parts).filter((part) => part.startsWith(acceptedPrefix)),
-    // These are the same with and without the consent, so the ID also fits the command that the plan offers.
-    ...plan.findings.flatMap(({ consent, message, evidence }) =>
-      consent === "last-copy" ? [message, ...evidence] : [],
-    ),
-  ];
-  const pullRequestCommit = spec.defaultBranch && spec.files.revision;
-  const id = planIdOf(plan.configs, extraIdParts, pullRequestCommit);
-  if (id !== undefined) plan.redactor.allow(id);
-  if (command.planId === undefined || command.planId === id) return { ...plan, id };
-
-  // The command that a pull request's plan offers also works after the merge, if the plan is still the same.
-  const idBeforeMerge = spec.mergedCommit && planIdOf(plan.configs, extraIdParts, spec.mergedCommit);
-  if (command.planId === idBeforeMerge) return { ...plan, id };
-
-  const message = "The plan has changed since this command was offered";
-  const hint = "Read the new plan, then run `<command>`.";
-  return {
-    ...plan,
-    id,
-    findings: [{ code: "plan_outdated", severity: "error", message, hint, evidence: [] }, ...plan.findings],
-  };
+  const findings = withoutUselessOffers([...plan.findings, ...(spec.findings ?? [])]);
+  return identifyPlan({ ...plan, findings }, spec, command.planId);
 }
 
 /**
@@ -119,9 +85,11 @@ export async function operate(
   const isLockUnreachable = lock.kind === "unreachable" && !repairsApi(plan);
   if (isLockRefused || isLockUnreachable) return refuse(context, reasonOf(lock.error, options.signal));
 
-  const refusal = approval && planChanged(changedParts(approval, plan.prepared.digest));
+  const refusal = approval && findChange(approval, plan.prepared);
   // `executePlan` releases the lock, even after a refusal. Without a refusal, it still checks the plan's errors.
-  return executePlan(context, held, refusal);
+  const result = await executePlan(context, held, refusal);
+  // The new plan is shown, so its reader can confirm it.
+  return refusal ? { ...result, prepared: identifyPlan(result.prepared, spec) } : result;
 }
 
 /** Tries once more before a repair proceeds without the lock, because the Kubernetes API may only be restarting. */

@@ -27,6 +27,10 @@ export interface ContinueRequest {
   readonly id?: string;
   /** See `OperationSpec.isReviewed`. */
   readonly isReviewed?: boolean;
+  /** See `OperationSpec.findings`. */
+  readonly findings?: OperationSpec["findings"];
+  /** The ID in `continue @plan-…`. */
+  readonly planId?: string;
   /** The approved plan from `prepareResume`. Undefined only if the operation's last approval is still valid. */
   readonly approval?: ApprovedPlan;
 }

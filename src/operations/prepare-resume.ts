@@ -1,5 +1,6 @@
 import { asWarning } from "../health/gate.ts";
 import type { Abortable } from "../health/probes.ts";
+import { withoutUselessOffers } from "../health/require-consent.ts";
 import { summarizeBoot } from "../health/summarize-boot.ts";
 import { UserError } from "../shared/errors.ts";
 import { isFromSnapshot, nothingToContinue, restoredSince } from "./continue-operation.ts";
@@ -7,6 +8,7 @@ import { isOwnCordon } from "./engine/current-findings.ts";
 import { blockingErrors } from "./engine/execute-plan.ts";
 import { replaceFindings } from "./engine/planning/executable-plan.ts";
 import type { OperationPlan } from "./engine/planning/operation-spec.ts";
+import { identifyPlan } from "./identify-plan.ts";
 import { type ContinueRequest, planRemainingWork, type ResumePorts } from "./plan-remaining-work.ts";
 import {
   baselineOf,
@@ -29,7 +31,7 @@ export async function prepareResume(
 ): Promise<OperationPlan> {
   if (record.cluster !== request.cluster.name) throw nothingToContinue();
 
-  const { plan, resumeDigest, refusal } = await planRemainingWork(record, request, ports, abortable);
+  const { spec, plan, resumeDigest, refusal } = await planRemainingWork(record, request, ports, abortable);
   if (isFromSnapshot(record, plan)) throw restoredSince(record);
 
   const blocking = blockingErrors(plan, record);
@@ -55,7 +57,9 @@ export async function prepareResume(
   for (const hash of [resumeDigest.value, ...Object.values(resumeDigest.parts)]) prepared.redactor.allow(hash);
   const safe = { ...prepared.safe, digest: resumeDigest.value };
   const nodes = prepared.nodes.map((planned) => withProgress(planned, record));
-  return { ...prepared, digest: resumeDigest, safe, nodes, resumes: record };
+  const allFindings = withoutUselessOffers([...(request.findings ?? []), ...prepared.findings]);
+  const remaining = { ...prepared, digest: resumeDigest, safe, nodes, findings: allFindings, resumes: record };
+  return identifyPlan(remaining, spec, request.planId);
 }
 
 /** Updates a node's plan summary from the journal: the node is already done, or may still be rolled back. */

@@ -3,7 +3,7 @@
 import { changeFlags } from "../chatops/change-flags.ts";
 import type { Command } from "../chatops/command.ts";
 import type { CommandSpec } from "../chatops/command-spec.ts";
-import { findCommandOfLine, installsMachines, riskOf, selectorsOf } from "../chatops/command-table.ts";
+import { findCommandOfLine, selectorsOf } from "../chatops/command-table.ts";
 import { formatCommand } from "../chatops/format-command.ts";
 import { parseCommand } from "../chatops/parse-command.ts";
 import { splitWords } from "../chatops/split-words.ts";
@@ -11,6 +11,8 @@ import type { Cluster } from "../desired/cluster/cluster.ts";
 import { hasNeighbors } from "../desired/cluster/neighbors.ts";
 import type { GateFinding } from "../health/gate.ts";
 import { listNeededConsents } from "../health/require-consent.ts";
+import { isSurprise } from "../health/surprises.ts";
+import type { OperationPlan } from "../operations/engine/planning/operation-spec.ts";
 import { memoize } from "../shared/memoize.ts";
 import { codeBlock } from "./text/markdown.ts";
 import { shellQuote } from "./text/shell-quote.ts";
@@ -65,8 +67,7 @@ export function completeHint<Text extends string>(hint: Text, subject: HintSubje
     if (code.startsWith("<command>")) return repeatCommand(code, subject, reader);
     if (code === "continue" && subject.resumesByRerun) return repeatCommand("<command>", subject, reader);
 
-    const needsTerminal = reader.kind === "comment" && maySendKeysUnseen(code);
-    const line = completeCommand(code, subject, needsTerminal ? inTerminal : reader);
+    const line = completeCommand(code, subject, reader);
     return line === undefined ? span : `\`${line}\``;
   });
   return completed as Text; // only the brand of redacted text is restored
@@ -128,17 +129,6 @@ function withOwnOptions(reader: Reader): Reader {
   return { kind: "terminal", options: [...(reader.ownOptions ?? []), ...reader.options] };
 }
 
-/**
- * Checks whether a command could send the cluster's keys to an unverified machine, so that hints suggest the CLI.
- *
- * Without a reviewer, `/talos join` starts immediately and sends the keys to whichever machine has that address. The
- * CLI shows the machine's fingerprint first. A destructive command always has an approver, who sees it too.
- */
-function maySendKeysUnseen(line: string): boolean {
-  const command = readLine(line);
-  return command !== undefined && installsMachines(command) && riskOf(command) !== "destroy";
-}
-
 function isMalformed(code: string): boolean {
   const parsed = parseCommand(code);
   return parsed.kind === "problem" && ["quote_open", "line_too_long", "text_misplaced"].includes(parsed.problem.code);
@@ -182,9 +172,13 @@ export function withConsents(line: string, findings: readonly GateFinding[]): st
   return changed ? formatCommand(changed) : line;
 }
 
-/** Binds a command to the plan that its reader sees, so that it can't apply what is pushed later. */
-export function withPlanId(line: string, plan: { readonly id?: string } | undefined): string {
-  const command = readLine(line);
+/**
+ * Adds the plan's ID to a command if the plan has a surprise or a consent, so that the command confirms only that plan.
+ * Any other command needs no confirmation, and an ID would only make it expire.
+ */
+export function withPlanId(line: string, plan: Pick<OperationPlan, "id" | "findings"> | undefined): string {
+  const needsId = plan?.findings.some((finding) => isSurprise(finding) || finding.consent !== undefined);
+  const command = needsId ? readLine(line) : undefined;
   return command && plan?.id ? formatCommand({ ...command, planId: plan.id }) : line;
 }
 

@@ -4,6 +4,7 @@ import type { Safe } from "../diff/redaction/redact-data.ts";
 import { isAbsence } from "../health/absent-workers.ts";
 import { errorsFirst, type GateFinding } from "../health/gate.ts";
 import { isUpgraderConflict } from "../health/gates/gate-upgraders.ts";
+import { isSurprise } from "../health/surprises.ts";
 import { acceptsList, type ConsentName, consentReasons } from "../shared/consents.ts";
 import { logText, shortLines } from "../shared/plain-text.ts";
 import { isAlert } from "./render-alerts.ts";
@@ -27,9 +28,11 @@ export function isPlanLine({ severity }: Pick<GateFinding, "severity">): boolean
 
 /** Splits findings by place in a plan: `lead` at the top, informational `lines` below the table, and the `rest`. */
 export function splitLead(findings: Findings): Readonly<Record<"lead" | "rest" | "lines", Findings>> {
+  // A surprise comes first, unless an error keeps the plan from running anyway.
+  const isLead = findings.some(isBlocking) ? isUpgraderConflict : isSurprise;
   return {
-    lead: findings.filter(isUpgraderConflict),
-    rest: findings.filter((one) => !isUpgraderConflict(one) && !isPlanLine(one)),
+    lead: findings.filter(isLead),
+    rest: findings.filter((one) => !isLead(one) && !isPlanLine(one)),
     lines: findings.filter(isPlanLine),
   };
 }

@@ -21,6 +21,7 @@ import { memoize } from "../../shared/memoize.ts";
 import type { Connector } from "../job/connector.ts";
 import { planCheckName } from "../job/diff-names.ts";
 import type { Publisher } from "../job/publisher.ts";
+import { readMergedSources } from "../job/read-sources.ts";
 import { branchOf, type JobRepository } from "../job/repository.ts";
 import { environmentUnreadable } from "./approval-policy.ts";
 import { postMergeNotice } from "./post-merge-notice.ts";
@@ -65,6 +66,7 @@ export function openMergeHistory(
 
   return {
     filesAt,
+    readSources: (number) => readMergedSources(number, cluster, repository),
     list: (sha) => listFrom(sha)(),
     async showOutcome(push, state) {
       const details = push.pull ? `the comments on #${push.pull.number}` : `[the run](${publisher.links.runUrl})`;

@@ -34,6 +34,8 @@ const schema = z.object({
   request: z.optional(z.object({ id: z.string(), pullRequest: z.int(), planCommentId: z.optional(z.int()) })),
   /** Who the job `close` notifies, in addition to the reviewers, if the operate job ends without a result. */
   audience: z.optional(z.object({ pullRequest: z.optional(z.int()), people: z.readonly(z.array(z.string())) })),
+  /** See `ApprovedPlan.surprises`. */
+  surprises: z.optional(z.array(z.string())),
   /** See `ApprovedPlan.parts`. Omitted if the output would be too long. */
   parts: z.optional(z.record(z.string(), z.string())),
 });

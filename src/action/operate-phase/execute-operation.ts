@@ -185,9 +185,8 @@ async function start(verified: VerifiedOperation, ports: OperatePorts, options: 
     throw new UserError(`Cannot execute ${command.name}: it changes nothing`, { code: "input_invalid" });
   }
 
-  const { digest, parts } = verified.operation;
   const spec = await specOf(command, cluster, context);
-  return operate(spec, ports, { digest, parts }, options);
+  return operate(spec, ports, verified.operation, options);
 }
 
 async function resume(state: LockState, verified: VerifiedOperation, ports: OperatePorts, options: OperateOptions) {

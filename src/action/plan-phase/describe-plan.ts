@@ -7,7 +7,7 @@ import type { OperationPlan } from "../../operations/engine/planning/operation-s
 import type { LockState } from "../../operations/ports/cluster-lock.ts";
 import { writeIds } from "../../operations/state/object-change.ts";
 import { inComment, withConsents, withPlanId } from "../../report/complete-hint.ts";
-import { completeFindings, needsPlanId } from "../../report/operation/operation-plan.ts";
+import { completeFindings } from "../../report/operation/operation-plan.ts";
 import { isBlocking, isPlanLine } from "../../report/render-findings.ts";
 
 interface ForecastContext {
@@ -39,7 +39,7 @@ export function describePlan(plan: OperationPlan, context: ForecastContext) {
 
   for (const id of writeIds(objects)) redactor.allow(id);
   return redactor.data({
-    command: commandFor(plan, command),
+    command: withPlanId(withConsents(command, plan.findings), plan),
     consents: listNeededConsents(findings),
     work: {
       nodes: nodes.filter(({ unchanged }) => !unchanged).map(({ node }) => node.name),
@@ -81,20 +81,13 @@ function saysTheSame(shown: GateFinding, { message, hint = "" }: GateFinding): b
   return shown.message === message && (shown.hint ?? "").includes(hint);
 }
 
-/** Returns the sync command with the flags that it needs. The plan's ID limits what it accepts to this plan. */
-function commandFor(plan: OperationPlan, command: string): string {
-  const withFlags = withConsents(command, plan.findings);
-  const acceptsRisk = withFlags !== command || plan.findings.some(needsPlanId);
-  return acceptsRisk ? withPlanId(withFlags, plan) : command;
-}
-
-/** Lists every warning that has no other place in the comment. */
+/** Lists every error and warning that has no other place in the comment. */
 function listWarnings(findings: readonly GateFinding[], shownCodes: readonly string[]): readonly GateFinding[] {
   const isShownElsewhere = (finding: GateFinding) =>
     isUpgraderConflict(finding) || isLoss(finding) || shownCodes.includes(finding.code);
 
   return findings
-    .filter((finding) => finding.severity === "warning" && !isShownElsewhere(finding))
+    .filter((finding) => !isPlanLine(finding) && !isShownElsewhere(finding))
     .map((finding) => {
       // Such a warning says itself that a drain will be blocked, and waiting wouldn't change that.
       if (finding.code === "storage_blocks_drain") return { ...finding, isAwaited: undefined };

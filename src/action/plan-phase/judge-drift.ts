@@ -36,7 +36,7 @@ export function compareWithRecord(
   context: Omit<JournalContext, "isRunning">,
 ): Omit<Explanations, "pulls"> {
   const operation = pendingOperation(state, context);
-  // The last applied state has `nodes` and trials. Without `onMerge: sync`, only the trials are kept up to date.
+  // Without `onMerge: sync`, the record of the nodes doesn't follow Git, so it can't tell drift from a pending merge.
   const areNodesStale = context.cluster.onMerge !== "sync";
   const applied = state.applied && areNodesStale ? { ...state.applied, nodes: {} } : state.applied;
   const { conflicts, changes } = compareStates(

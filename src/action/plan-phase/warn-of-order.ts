@@ -1,4 +1,4 @@
-/** The `after` setting never blocks a command, because repairs must stay possible. The approver gets a warning. */
+/** The `after` setting never blocks a command, because repairs must stay possible. Skipping it is a surprise. */
 
 import { realClock } from "../../adapters/clock/real-clock.ts";
 import type { OperationCommand } from "../../chatops/command.ts";

@@ -42,9 +42,9 @@ export async function runContinue(call: CommandCall): Promise<ExitCode> {
       isReviewed: !call.options.flag("yes"),
     };
 
-    const prepared = await prepareResume(record, spec, ports, call);
-    const findings = [...(await warnOfOtherCheckout(call, session, record)), ...prepared.findings];
-    const plan = describeOperation({ ...prepared, findings }, spec.requester, output.reader);
+    const findings = await warnOfOtherCheckout(call, session, record);
+    const prepared = await prepareResume(record, { ...spec, findings }, ports, call);
+    const plan = describeOperation(prepared, spec.requester, output.reader);
     if (!output.json) output.write(renderTerminalOperation(plan, output.terminal));
     if (plan.next.kind === "refused") {
       if (output.json) output.writeJson(plannedJson(plan));

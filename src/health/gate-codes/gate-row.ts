@@ -13,6 +13,13 @@ export interface GateCase {
 
 /** What reports and the reference say about one gate code. */
 export interface GateRow extends GateCase {
+  /**
+   * A warning with this code says that something can be lost or left broken, or that the plan isn't what its author
+   * expects. False if the operation waits instead, or if the warning is always true of an installation.
+   *
+   * The message and each line of evidence identify the risk, so they must not contain times or counts.
+   */
+  readonly isSurprise: boolean;
   /** The lines of the `health` summary that a finding affects. May be empty if `health` never reports the code. */
   readonly areas: readonly Area[];
   /** The finding is advice for whoever reads the plan. The report omits it after the operation succeeds or fails. */

@@ -78,19 +78,24 @@ function describeSkippedPods(
  */
 function gateLosses(node: string, evicted: readonly KubernetesPod[]): readonly GateFinding[] {
   const withoutController = evicted.filter(({ owner }) => owner === undefined);
-  const withData = evicted.filter(({ hasEmptyDir }) => hasEmptyDir);
-  const evidence = [
-    ...listPods("no controller, so not recreated", withoutController),
-    ...listPods("emptyDir is cleared, as in any rollout", withData),
+  const withData = evicted.filter(({ owner, hasEmptyDir }) => owner !== undefined && hasEmptyDir);
+  const findings: readonly GateFinding[] = [
+    {
+      code: "drain_loses_data",
+      severity: "warning",
+      message: `The drain of ${node} deletes pods without a controller`,
+      // Each pod has its own line, because each is a surprise.
+      evidence: withoutController.flatMap((pod) => listPods("no controller, so not recreated", [pod])),
+      hint: "Back up any data that you need first.",
+      node,
+    },
+    {
+      code: "drain_loses_data",
+      severity: "info",
+      message: `The drain of ${node} deletes temporary files in emptyDir volumes`,
+      evidence: listPods("emptyDir is cleared, as in any rollout", withData),
+      node,
+    },
   ];
-  if (evidence.length === 0) return [];
-
-  const finding = { code: "drain_loses_data", evidence, node } as const;
-  if (withoutController.length === 0)
-    return [
-      { ...finding, severity: "info", message: `The drain of ${node} deletes temporary files in emptyDir volumes` },
-    ];
-
-  const message = `The drain of ${node} deletes pods without a controller`;
-  return [{ ...finding, severity: "warning", message, hint: "Back up any data that you need first." }];
+  return findings.filter(({ evidence }) => evidence.length > 0);
 }

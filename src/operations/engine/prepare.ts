@@ -8,7 +8,7 @@ import { UserError } from "../../shared/errors.ts";
 import { retryOutage } from "../execution/poll.ts";
 import { tolerateTransientErrors } from "../rules/obstacles.ts";
 import { withCommonGates } from "./gates/common-gates.ts";
-import { withManualChanges } from "./gates/gate-manual-changes.ts";
+import { withChangeGates } from "./gates/gate-changes.ts";
 import { withStorage } from "./gates/gate-storage.ts";
 import { withRevertHints } from "./gates/gate-takeover.ts";
 import { listUndelayed } from "./gates/list-undelayed.ts";
@@ -53,7 +53,7 @@ export async function prepare(
 
   let gated = await withNewSchematics(plan, inputs, ports);
   gated = await withCommonGates(gated, spec, inputs, ports);
-  gated = await withManualChanges(gated, spec, inputs, ports);
+  gated = await withChangeGates(gated, spec, inputs, ports);
 
   const hinted = withAbsenceHints(gated.prepared.findings, spec, inputs.absenceInputs);
   // Only a rollout or a resumed operation waits for temporary problems. Other operations are refused.

@@ -55,23 +55,17 @@ export async function recordApplied(
   execution: Execution,
   work: () => Promise<ExecutionResult>,
 ): Promise<ExecutionResult> {
-  const hasAutomaticSync = execution.cluster.onMerge === "sync";
-  const isFromWorkflow = execution.journal.current().approval !== undefined;
-  // Without automatic sync, only the trials are recorded, which requires a workflow's approval.
-  if (!hasAutomaticSync && !isFromWorkflow) return work();
-
   let bug: unknown;
   const keepBug = (error: unknown): undefined => {
     bug ??= bugOf(error, execution.signal);
   };
-  if (hasAutomaticSync) await recordTakeover(operation, execution).catch(keepBug);
+  await recordTakeover(operation, execution).catch(keepBug);
 
   const attempt = await describeAttempt(operation, execution).catch(keepBug);
-  const recordBeforeWork = hasAutomaticSync ? recordStart : recordOnlyTrials;
-  if (attempt) await recordBeforeWork(attempt, execution).catch(keepBug);
+  if (attempt) await recordStart(attempt, execution).catch(keepBug);
 
   const result = await work();
-  if (attempt && hasAutomaticSync) await recordEnd(attempt, result, execution).catch(keepBug);
+  if (attempt) await recordEnd(attempt, result, execution).catch(keepBug);
   return { ...result, bug: result.bug ?? bug };
 }
 
@@ -138,11 +132,6 @@ function versionsFromCommand({ nodes, kubernetesVersion }: OperationIntent, hash
     const version = kubernetesVersion ?? target?.version;
     return version ? { node, fields: [versionChange(kubernetesVersion ? "kubelet" : "Talos", version, hash)] } : [];
   });
-}
-
-function recordOnlyTrials(attempt: Attempt, execution: Execution): Promise<void> {
-  const change = (stored: LastApplied) => ({ ...stored, trials: updateTrials(stored, attempt, execution) });
-  return updateLastApplied(attempt, execution, change);
 }
 
 /** Records the trials and the values to send. Clears the failures that are retried, and the aborts that are settled. */

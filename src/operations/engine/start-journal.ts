@@ -2,6 +2,7 @@
 
 import { leaderRaftIndex } from "../../health/etcd-members.ts";
 import { factsIn } from "../../health/observe-cluster.ts";
+import { listSurpriseIds } from "../../health/surprises.ts";
 import { listArrived } from "../rules/interrupted-change.ts";
 import { listLostRuns } from "../state/lost-runs.ts";
 import { newEntry, transition } from "../state/node-lifecycle.ts";
@@ -44,6 +45,7 @@ export function newJournal(header: JournalHeader, plan: ExecutablePlan): Operati
     carryover: { ...carryover, afterJobsDue },
     acceptedFailures: plan.acceptedFailures,
     acceptedHolds: plan.acceptedHolds,
+    acceptedSurprises: listSurpriseIds(plan.prepared.findings),
     overriddenManualChanges: [...new Set(manualChanges.map(({ id }) => id))],
     interruptedSteps: [],
   };

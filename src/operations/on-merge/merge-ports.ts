@@ -4,7 +4,7 @@ import type { Command } from "../../chatops/command.ts";
 import type { Identity } from "../../chatops/permission.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
-import type { OperatePorts, PreparePorts } from "../engine/planning/operation-spec.ts";
+import type { OperatePorts, PreparePorts, PullRequestSources } from "../engine/planning/operation-spec.ts";
 import type { ClusterLock } from "../ports/cluster-lock.ts";
 import type { MergedPull, MergeState, Push } from "../state/merge-schema.ts";
 import type { OperationRecord } from "../state/operation-record.ts";
@@ -81,6 +81,8 @@ export interface MergeHistory {
   readReviewers(): Promise<Reviewers | undefined>;
   /** Returns the head of an open pull request, or else of the default branch. Undefined if closed without a merge. */
   readHead(pullRequest?: number): Promise<string | undefined>;
+  /** Reads what a merged pull request has changed. Undefined for an issue. */
+  readSources(pullRequest: number): Promise<PullRequestSources | undefined>;
   filesAt(sha: string): RepositoryFiles;
   mayRun(person: Identity, command: Command): Promise<boolean>;
   /** Posts a notice. Posting the same notice again has no effect. */

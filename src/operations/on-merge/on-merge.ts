@@ -36,7 +36,7 @@ export async function followMerges(context: OnMergeContext): Promise<SyncDecisio
   const { openPush } = await readPushes(context);
   if (decision.kind === "notify") {
     const { to, notice, plan: automatic } = decision;
-    const ofCommand = automatic && offersCommand(notice) ? await planCommand(automatic, context) : undefined;
+    const ofCommand = automatic && offersCommand(notice) ? await planCommand(automatic, to, context) : undefined;
     const plan = automatic && { ...automatic, ofCommand };
     if (openPush && openPush.id === to.id) await reportOnPush(openPush, notice, context, plan);
     else await history.notify(to, notice, plan);

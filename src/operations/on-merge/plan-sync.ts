@@ -2,12 +2,12 @@ import { clusterAt } from "../../desired/layouts/discover-nodes.ts";
 import { errorsFirst, type GateFinding } from "../../health/gate.ts";
 import { isUpgraderConflict } from "../../health/gates/gate-upgraders.ts";
 import { ignoreUserError, isAboutFiles } from "../../shared/errors.ts";
-import type { OperationPlan } from "../engine/planning/operation-spec.ts";
+import type { OperationPlan, OperationSpec } from "../engine/planning/operation-spec.ts";
 import { requireLookups } from "../engine/planning/require-lookups.ts";
 import { prepareOperation } from "../operate.ts";
 import { recordedCommand } from "../recorded-command.ts";
 import { obstacleOf } from "../rules/obstacles.ts";
-import type { OnMergeContext } from "./merge-ports.ts";
+import type { OnMergeContext, Recipient } from "./merge-ports.ts";
 
 /** Plans a sync at the context's commit. Manual changes are only warnings, because callers require confirmation. */
 export async function planSync(context: OnMergeContext, commandText = "sync"): Promise<OperationPlan> {
@@ -23,23 +23,26 @@ export function differsFromCommand({ findings }: OperationPlan): boolean {
 /**
  * Plans the `sync` command that a notice offers instead of an automatic sync.
  *
- * @returns undefined if its plan is the same, or can't be made. The command then still stops for any risk to data.
+ * @returns undefined if its plan is the same, or can't be made. The command then still stops for any surprise.
  */
-export async function planCommand(automatic: OperationPlan, context: OnMergeContext) {
-  if (!differsFromCommand(automatic)) return undefined;
-  return planAt(context, "sync", { isUnattended: false }).catch(ignoreUserError);
+export async function planCommand(automatic: OperationPlan, { pull }: Recipient, context: OnMergeContext) {
+  // Without a reviewer, the command also looks for changes that its pull request doesn't make.
+  if (!differsFromCommand(automatic) && context.cluster.approvals.change !== "none") return undefined;
+
+  const readPullRequest = async () => pull && context.history.readSources(pull.number);
+  return planAt(context, "sync", { isUnattended: false, readPullRequest }).catch(ignoreUserError);
 }
 
 async function planAt(
   { cluster, history, ports, sha, signal }: OnMergeContext,
   commandText: string,
-  { isUnattended }: { readonly isUnattended: boolean },
+  { isUnattended, readPullRequest }: { readonly isUnattended: boolean } & Pick<OperationSpec, "readPullRequest">,
 ): Promise<OperationPlan> {
   const files = history.filesAt(sha);
   const command = recordedCommand({ command: commandText });
   const spec = { cluster: await clusterAt(cluster, files, { signal }), files, command, commandText, requester: "" };
   return requireLookups({ ...ports, isUnattended }, (watched) =>
-    prepareOperation({ ...spec, isReviewed: true }, watched, { signal }),
+    prepareOperation({ ...spec, isReviewed: true, readPullRequest }, watched, { signal }),
   );
 }
 

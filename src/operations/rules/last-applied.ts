@@ -99,6 +99,11 @@ function findConflictCause(
   return trial ? "trial" : "not_from_git";
 }
 
+/** Checks whether the record has the field's desired value, so that the node has lost a value that we applied. */
+export function hasApplied(applied: LastApplied, address: string, field: ComparedField): boolean {
+  return recordOf(field, applied.nodes[address]).lastAppliedValues.includes(field.wanted);
+}
+
 /** Records what an interrupted run applied, because it never called `withFinalValues`. Only updates sent fields. */
 export function withDeliveries(
   applied: LastApplied,

@@ -270,6 +270,8 @@ export const journalSchema = storedObject({
   acceptedFailures: z.optional(texts),
   /** The IDs of the storage's holds that `--allow last-copy` accepts. See accepted-holds.ts. */
   acceptedHolds: z.optional(texts),
+  /** The IDs of the surprises that the operation began or resumed with. See surprises.ts. */
+  acceptedSurprises: z.optional(texts),
   /** The IDs of the manual changes that the approver agreed to overwrite. */
   overriddenManualChanges: texts,
   /** Hashes of the steps at which earlier runs died. See lost-runs.ts. */

@@ -37,7 +37,6 @@ export const lastAppliedSchema = storedObject({
    */
   nodes: z.record(z.string(), z.record(z.string(), fieldSchema)),
   failures: z.array(failureSchema),
-  /** The trials are the only part that is also maintained without `onMerge: sync`. */
   trials: z.array(trialSchema),
   /** The time of the latest failure outside an operation that was added to `failures`. */
   failedAt: z.optional(z.number()),

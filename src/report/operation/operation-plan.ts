@@ -5,6 +5,7 @@ import type { Safe } from "../../diff/redaction/redact-data.ts";
 import type { SafePlan, SafeText } from "../../diff/redaction/redacted.ts";
 import { createNameRedactor } from "../../health/create-name-redactor.ts";
 import type { GateFinding } from "../../health/gate.ts";
+import { offeredConsent } from "../../health/require-consent.ts";
 import type { OperationPlan, PreparedNode } from "../../operations/engine/planning/operation-spec.ts";
 import type { TimeEstimate } from "../../operations/state/estimate-time.ts";
 import type { ObjectChange } from "../../operations/state/object-change.ts";
@@ -30,6 +31,8 @@ import { describeConsequences } from "./describe-consequences.ts";
 export interface OperationPlanView {
   /** In canonical form, without the prefix: `upgrade talos-m02`. */
   readonly command: SafeText;
+  /** The command that runs this plan, with the plan's ID if it has to be confirmed. */
+  readonly offer: SafeText;
   readonly requester: SafeText;
   readonly risk: Risk;
   /** In execution order. */
@@ -73,6 +76,8 @@ export type NextStep =
   | { readonly kind: "notice"; readonly state: string; readonly text: string }
   /** No approval is required. */
   | { readonly kind: "starts" }
+  /** Nobody reviews the plan, and it has a surprise, so it only runs with its ID. */
+  | { readonly kind: "surprise" }
   | { readonly kind: "dry-run" }
   | { readonly kind: "refused" }
   /** The plan changed after it was approved. */
@@ -93,25 +98,30 @@ export interface CommandDetails {
   readonly reader?: Reader;
 }
 
-/** Checks whether a finding's hint asks the user to confirm exactly this plan. */
-export function needsPlanId({ code }: { readonly code: string }): boolean {
-  return code === "plan_outdated" || code === "changed_by_hand";
-}
+/** Checks whether a finding's hint offers the command that confirms exactly this plan. */
+const offersConfirmation = ({ code, severity }: GateFinding) =>
+  severity === "error" && (code === "plan_outdated" || code === "changed_by_hand");
 
 /** Redacts a plan's findings, and completes their hints. The hints that accept a finding all offer the same command. */
 export function completeFindings(
-  plan: Pick<OperationPlan, "findings" | "id" | "redactor">,
+  plan: Pick<OperationPlan, "findings" | "id" | "redactor" | "resumes">,
   subject: HintSubject & { readonly command: string },
   reader: Reader,
 ): readonly Safe<GateFinding>[] {
-  const { findings, redactor } = plan;
+  const { findings, redactor, resumes } = plan;
   // Hints in a terminal rarely need a plan ID, because the CLI shows the plan again, unless `--yes` is set.
-  const includesPlanId = reader.kind === "comment" || findings.some(needsPlanId);
-  const command = withPlanId(withConsents(subject.command, findings), includesPlanId ? plan : undefined);
-  return redactor.data(findings).map((finding) => {
-    const canBeAccepted = finding.consent || needsPlanId(finding);
-    return completeHints(finding, canBeAccepted ? { ...subject, command } : subject, reader);
-  });
+  const includesPlanId = reader.kind === "comment" || findings.some(offersConfirmation);
+  const consenting = withConsents(subject.command, findings);
+  // The ID of a resumed plan only fits `continue`.
+  const confirming = withPlanId(consenting, includesPlanId && !resumes ? plan : undefined);
+
+  const commandFor = (finding: GateFinding) => {
+    if (resumes && finding.code === "plan_outdated") return withPlanId("continue", plan);
+    if (finding.consent || offersConfirmation(finding)) return confirming;
+    // Another flag changes the plan and its ID, but the command still needs the plan's consents.
+    return offeredConsent(finding) ? consenting : subject.command;
+  };
+  return redactor.data(findings).map((one) => completeHints(one, { ...subject, command: commandFor(one) }, reader));
 }
 
 /** Redacts an operation's plan into the view that comments, the terminal and JSON show. */
@@ -126,10 +136,11 @@ export function buildPlanView(
   const subject = { command: redactor.text(commandText), cluster: safe.cluster, hasNeighbors };
   const consequenceLines =
     consequences ?? stages?.flatMap((stage) => stage.consequences) ?? describeConsequences(command, observation);
-  const redactNames = createNameRedactor(observation, redactor);
+  const toRun = next.kind === "surprise" && plan.resumes ? "continue" : commandText.replace(/ --dry-run\b/, "");
 
   return {
     command: subject.command,
+    offer: redactor.text(withPlanId(toRun, plan)),
     hasNeighbors,
     requester: redactor.text(requester),
     risk,
@@ -145,7 +156,8 @@ export function buildPlanView(
     approvalNote: redactor.data(approvalNote && completeHint(approvalNote, subject, reader)),
     safeguard: redactor.data(describeSafeguard(plan, planned)),
     findings: completeFindings(plan, subject, reader),
-    consequences: redactor.data(redactNames(consequenceLines)),
+    consequences:
+      consequenceLines.length === 0 ? [] : redactor.data(createNameRedactor(observation, redactor)(consequenceLines)),
     plan: completeHints(safe, subject, reader),
     next,
   };

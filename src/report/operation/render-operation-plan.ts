@@ -54,6 +54,9 @@ function render(operation: OperationPlanView, context: ReportContext, limits: Si
     paragraph(introduction.join("\n\n"), "the introduction"),
     ...composeFindings(findings.lead),
     ...composeAlerts(listAlerts(operation, codeSpan)),
+    ...(next.kind === "surprise"
+      ? [paragraph(`To run this plan, comment:\n\n${offerBlock(operation)}`, "the command")]
+      : []),
     ...composeFindings(findings.rest),
     ...composeOrder(operation),
     ...composeFindings(findings.lines),
@@ -62,7 +65,7 @@ function render(operation: OperationPlanView, context: ReportContext, limits: Si
     ...composeUpgrades(operation, context),
     ...composeDiffs(plan, context),
   ];
-  const ids = [`Revision ${revision}`, `plan id ${codeSpan(plan.digest.slice(0, 12))}`];
+  const ids = [`Revision ${revision}`, `digest ${codeSpan(plan.digest.slice(0, 12))}`];
   return paginate(pieces, {
     ...limits,
     title: commandTitle({ command, cluster: plan.cluster }),
@@ -75,17 +78,19 @@ const states = {
   approval: openStates.approval,
   "comment-approval": openStates.approval,
   starts: openStates.starts,
+  surprise: "⚠️ not run until you confirm",
   "dry-run": "🔍 dry run",
   refused: "⛔ refused",
   changed: "🔀 the plan has changed",
   "nothing-to-do": "✅ nothing to do",
 } as const;
 
-function nextText(
-  { command, next, approvalNote, plan, hasNeighbors }: OperationPlanView,
-  context: ReportContext,
-): string {
-  const toCopy = (line: string) => commandBlock([line], { cluster: plan.cluster, hasNeighbors });
+function offerBlock({ offer, plan, hasNeighbors }: OperationPlanView): string {
+  return commandBlock([offer], { cluster: plan.cluster, hasNeighbors });
+}
+
+function nextText(operation: OperationPlanView, context: ReportContext): string {
+  const { next, approvalNote } = operation;
   const note = approvalNote === undefined ? [] : [hintText(approvalNote)];
   switch (next.kind) {
     case "approval": {
@@ -96,12 +101,14 @@ function nextText(
     }
     case "comment-approval":
       return alertBlock("IMPORTANT", ...note, `**To approve:** ${commentApprovalText(context)}`);
+    case "surprise":
+      return "Nothing was changed, because this plan may do more than you expect:";
     case "dry-run":
-      return `Nothing was changed. To run it, comment:\n\n${toCopy(command.replace(/ --dry-run\b/, ""))}`;
+      return `Nothing was changed. To run it, comment:\n\n${offerBlock(operation)}`;
     case "refused":
       return "Nothing was changed. These errors block the operation:";
     case "changed":
-      return `Nothing was changed: the approved plan is out of date. To request approval for the new plan, comment:\n\n${toCopy(command)}`;
+      return `Nothing was changed: the approved plan is out of date. To request approval for the new plan, comment:\n\n${offerBlock(operation)}`;
     case "notice":
       return next.text;
     case "starts":

@@ -43,7 +43,7 @@ export interface SyncForecast extends Pick<Cluster, "after" | "soakSeconds"> {
   readonly conflicts?: readonly GateFinding[];
   /** Findings about the data that drains would delete, and the pods that they would skip. */
   readonly losses?: readonly GateFinding[];
-  /** All other warnings of the sync. */
+  /** All other errors and warnings of the sync. */
   readonly warnings?: readonly GateFinding[];
   /** Set if the merge starts an automatic sync that waits for something, so that the command's plan can differ. */
   readonly ofCommand?: { readonly isRefused: boolean; readonly warnings: readonly GateFinding[] };

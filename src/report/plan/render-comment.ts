@@ -89,6 +89,6 @@ export function composeFooter(
     `Compared with the base, without contacting a node${hasFileDiff ? `. ${perFileNotice.slice(0, -1)}` : ""}`,
   ];
   const facts =
-    mode === "offline" ? offline : [`command ${codeSpan(command)}`, `plan id ${codeSpan(digest.slice(0, 12))}`];
+    mode === "offline" ? offline : [`command ${codeSpan(command)}`, `digest ${codeSpan(digest.slice(0, 12))}`];
   return footerLine([`Revision ${linkRevision(revision, context)}`, ...facts], context);
 }

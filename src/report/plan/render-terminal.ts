@@ -204,5 +204,5 @@ function hunkLine({ sign, text }: SignedLine, options: TerminalOptions): string 
 export function footerText(plan: SafePlan): string {
   const revision = plan.revision.replace(/^([0-9a-f]{7})[0-9a-f]{33,57}/, "$1");
   const mode = plan.mode === "offline" ? " · offline: head against base" : "";
-  return `revision ${logText(revision)} · plan id ${plan.digest.slice(0, 12)}${mode}`;
+  return `revision ${logText(revision)} · digest ${plan.digest.slice(0, 12)}${mode}`;
 }

@@ -11,7 +11,14 @@ function openPlan(words: number) {
   const redactor = createRedactor();
   const desired = `machine: { sysctls: { a: ${"word ".repeat(words)}last-word } }`;
   const view: OperationPlanView = {
-    ...redactor.data({ command: "apply all", requester: "carol", nodes: [], findings: [], consequences: [] }),
+    ...redactor.data({
+      command: "apply all",
+      offer: "apply all",
+      requester: "carol",
+      nodes: [],
+      findings: [],
+      consequences: [],
+    }),
     risk: "change",
     plan: redactor.plan(plan([changedNode("a", { live: "machine: {}", desired })])),
     next: { kind: "starts" },

@@ -79,6 +79,7 @@ export function operationPlan(options: PlanOptions = {}): OperationPlanView {
   } = options;
   return {
     command: safe(command),
+    offer: safe(command.replace(" --dry-run", "")),
     requester: safe("alice"),
     risk: options.risk ?? "change",
     nodes: redactor.data(nodes),

@@ -381,6 +381,7 @@ export class MergeScene {
         includes: async ({ login }) => this.reviewers.logins.includes(login),
       }),
       readShown: async (push) => find(push)?.latest,
+      readSources: async () => undefined,
       readHead: async () => this.head,
       filesAt: (sha) => memoryFiles(this.#filesOf(this.#commits[Number(sha)]), sha),
       mayRun: async ({ login }) => this.permitted.has(login),

@@ -1,9 +1,24 @@
 import type { PlanDigest } from "../../../diff/plan.ts";
+import { findNewRisk } from "../../../health/surprises.ts";
 import { hasBeenChanged } from "../../state/node-attempt.ts";
 import type { Reason } from "../../state/operation.ts";
 import { isSameHash, type OperationRecord } from "../../state/operation-record.ts";
 import { isStopped } from "../../state/operation-status.ts";
-import type { ApprovedPlan } from "./operation-spec.ts";
+import type { ApprovedPlan, OperationPlan } from "./operation-spec.ts";
+
+/** Returns a `plan_changed` refusal unless the plan is the approved one. A surprise may have gone, but not appeared. */
+export function findChange(
+  approval: ApprovedPlan,
+  { digest, findings }: Pick<OperationPlan, "digest" | "findings">,
+): Reason | undefined {
+  const surprise = approval.surprises && findNewRisk(findings, approval.surprises);
+  const refusal = surprise && {
+    code: "plan_changed",
+    message: `The plan has a new surprise: ${surprise.message}`,
+    hint: "Read the new plan, and comment the command that it offers.",
+  };
+  return planChanged(changedParts(approval, digest)) ?? refusal;
+}
 
 /** Lists the digest parts that differ, such as `live/talos-m01`. Returns `["digest"]` if no part can be identified. */
 export function changedParts({ digest, parts }: ApprovedPlan, now: PlanDigest): readonly string[] {

@@ -54,14 +54,28 @@ export interface OperationSpec<Command extends OperationCommand = OperationComma
   /** `formatCommand(command)`; part of the digest. */
   readonly commandText: string;
   readonly requester: string;
-  /** A user approves this exact plan, or has passed its ID. Only then may it overwrite a manual change. */
+  /** A manual change is only overwritten once a user has confirmed this plan. Otherwise, it is an error. */
   readonly isReviewed?: boolean;
+  /** Set to plan a command on GitHub. Returns undefined if the command has no pull request. */
+  readonly readPullRequest?: () => Promise<PullRequestSources | undefined>;
+  /** The warnings that only the caller can know, such as those about GitHub's branches. */
+  readonly findings?: readonly GateFinding[];
   /** The digest parts of the approved plan, when it is planned again for execution. */
   readonly approvedParts?: ApprovedPlan["parts"];
   /** A recent diff of the same nodes, to reuse for a forecast. Its digest can't serve as an approval. */
   readonly diff?: PlanResult;
   /** The journal of the operation that is resumed. */
   readonly previous?: OperationRecord;
+}
+
+/** A cluster's settings and files at one commit. */
+export type Source = Pick<OperationSpec, "cluster" | "files">;
+
+/** What a pull request changes: everything that differs between `base` and `head`. */
+export interface PullRequestSources {
+  readonly base: Source;
+  /** Undefined for an open pull request, whose head is the plan's own commit. */
+  readonly head?: Source;
 }
 
 /** Read-only access to the cluster and to external services. */
@@ -106,7 +120,7 @@ export interface PreparePorts extends Omit<PlanPorts, "openAccess" | "mayBeRende
 
 /** What the approver is asked to approve. */
 export interface OperationPlan {
-  /** The ID from `planIdOf`. Only set in a plan that is shown for approval. */
+  /** The ID from `identifyPlan`. Only set in a plan that is shown. */
   readonly id?: string;
   /** The journal of the operation to resume, in a plan for `continue`. */
   readonly resumes?: OperationRecord;
@@ -151,7 +165,7 @@ export interface OperationPlan {
   readonly consequences?: readonly string[];
   /** Which nodes have received the change of an unfinished operation. */
   readonly deliveries?: Deliveries;
-  /** The manual changes that the operation overwrites. */
+  /** The changes to values that we may not have applied. A resumed operation doesn't ask about them again. */
   readonly manualChanges?: readonly Conflict[];
   /** Any error blocks the operation. */
   readonly findings: readonly GateFinding[];
@@ -235,6 +249,8 @@ export interface ApprovedPlan {
   readonly digest: string;
   /** The digest's parts. They name the accepted failures and holds, and show what has changed. */
   readonly parts?: Readonly<Record<string, string>>;
+  /** The IDs of the plan's surprises, if nobody has reviewed it. Any other surprise refuses the operation. */
+  readonly surprises?: readonly string[];
 }
 
 export interface OperationResult {
