@@ -97,7 +97,7 @@ export function commandsPage(): string {
     "This protects you from a push that you haven't seen: `/talos upgrade all @3f9a1c2`.",
     "`help`, `whoami`, `approve`, `reject`, `etcd snapshots` and the lock commands don't accept a commit. Approvals identify a plan by its ID.",
     "",
-    "Commands suggested below a plan end with `@plan-<id>`, and run only if the plan hasn't changed. Otherwise, the reply shows the new plan.",
+    "If a plan has a [surprise](../guides/commands.md#confirm-a-surprise) or needs a consent, its suggested command ends with `@plan-<id>`, and runs only if the plan hasn't changed. Otherwise, the reply shows the new plan.",
     "These commands remain valid after commits that don't affect the plan, and after their pull request is merged.",
     "",
     "## Shared flags",

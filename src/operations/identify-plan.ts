@@ -36,6 +36,7 @@ export function identifyPlan(plan: OperationPlan, spec: OperationSpec, givenId?:
 function computeId({ command, configs, digest, findings, objects }: OperationPlan, proposal: string | undefined) {
   const { revision: _, command: __, journal, ...parts } = digest.parts;
   const others = [
+    command.name,
     parts[jobsPart],
     // A consent can change the action on an object, so only the names count.
     objects?.map(objectTitle).sort(),
@@ -48,5 +49,5 @@ function computeId({ command, configs, digest, findings, objects }: OperationPla
 
   // Without a diff, only the digest describes the work.
   const work = Object.entries(parts).filter(([name]) => !name.startsWith(holdPrefix) && !name.startsWith("manifest/"));
-  return sha256(JSON.stringify([command.name, work.sort(), others])).slice(0, 12);
+  return sha256(JSON.stringify([work.sort(), others])).slice(0, 12);
 }

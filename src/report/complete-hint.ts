@@ -173,13 +173,13 @@ export function withConsents(line: string, findings: readonly GateFinding[]): st
 }
 
 /**
- * Adds the plan's ID to a command if the plan has a surprise or a consent, so that the command confirms only that plan.
+ * Adds the plan's ID to a command that has a consent, or whose plan has a surprise, so that it confirms only that plan.
  * Any other command needs no confirmation, and an ID would only make it expire.
  */
 export function withPlanId(line: string, plan: Pick<OperationPlan, "id" | "findings"> | undefined): string {
-  const needsId = plan?.findings.some((finding) => isSurprise(finding) || finding.consent !== undefined);
-  const command = needsId ? readLine(line) : undefined;
-  return command && plan?.id ? formatCommand({ ...command, planId: plan.id }) : line;
+  const command = readLine(line);
+  const needsId = command && (("allow" in command && command.allow?.length) || plan?.findings.some(isSurprise));
+  return needsId && plan?.id ? formatCommand({ ...command, planId: plan.id }) : line;
 }
 
 /** The fields that `completeHints` descends into. Diffs are skipped, because they are large and have no hints. */

@@ -114,9 +114,6 @@ describe.each(places)("the guess in $place", ({ names, guess }) => {
   });
 });
 
-/** A hint offers the CLI for an install, because that shows the machine before it sends the keys. */
-const prefixOf = (line = "") => (/^(join|bootstrap talos)/.test(line) ? "talos-chatops" : "/talos");
-
 describe("the name of a just recipe", () => {
   const commentHint = (line: string) => completeHint(problemOf(parseCommand(line))?.hint ?? "", {}, inComment);
 
@@ -133,7 +130,7 @@ describe("the name of a just recipe", () => {
     ["bootstrap base", "bootstrap wait namespaces resources crds"],
     ["bootstrap default", "bootstrap"],
   ])("%s leads to %s", (typed, line) => {
-    expect(commentHint(typed)).toBe(`Run \`${prefixOf(line)} ${line}\`.`);
+    expect(commentHint(typed)).toBe(`Run \`/talos ${line}\`.`);
     expect(cliHint(typed)).toBe(`Run \`talos-chatops ${line}\`.`);
   });
 
@@ -161,7 +158,7 @@ describe("the name of a just recipe", () => {
     const [inComments = `/talos ${typed}`] = shownCommands(commentHint(typed));
     const [inTerminals = `talos-chatops ${typed}`] = shownCommands(cliHint(typed));
 
-    expect(`${inComments} `).toMatch(new RegExp(`^(/talos|${prefixOf(command)}) ${command} `));
+    expect(`${inComments} `).toMatch(new RegExp(`^/talos ${command} `));
     expect(`${inTerminals} `).toMatch(`talos-chatops ${command} `);
     expect(parseCommand(inComments.replace(/^talos-chatops /, "").replace("<node>", "m02")).kind).not.toBe("problem");
   });

@@ -23,7 +23,7 @@ test("a plan names its test pods only in the footer", async () => {
   const plan = await planPatch();
   const texts = [...renderOperationPlan(plan, {}), renderTerminalOperation(plan, { width: 200, color: false })];
 
-  const footer = expect.stringMatching(/plan id.*test pods in `?talos-chatops/);
+  const footer = expect.stringMatching(/digest.*test pods in `?talos-chatops/);
   expect(texts.map((text) => text.match(/.*test pods.*/g))).toEqual([[footer], [footer]]);
 });
 

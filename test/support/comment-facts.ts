@@ -56,7 +56,7 @@ export function isProgress(comment: string): boolean {
   return new RegExp(`^<sub>.*${operationId.source}`, "m").test(comment);
 }
 
-/** Matches the footer of a live plan. An offline diff has no plan id. */
+/** Matches the footer of a live plan. An offline diff has no digest. */
 export const livePlanFooter = /<sub>.*`[0-9a-f]{12}`/;
 
 /** Returns the product's own words for an approval by this person. */

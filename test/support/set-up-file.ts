@@ -6,6 +6,7 @@ import "../../simulators/process/fair-timeouts.js";
 import "./property-seed.ts";
 import "./quick-limiter.ts";
 import "./remember-imports.ts";
+import "./stay-on-machine.ts";
 
 aroundAll(withCleanups);
 aroundEach(withCleanups);

@@ -33,7 +33,7 @@ export function renderDrift(
 
   const next = stuckPush
     ? `The sync of ${stuckPush} still requires action. See its comment for the next steps.`
-    : `The drift check didn't change any nodes. To apply the configuration from Git, comment:\n\n${commandBlock(["sync"], context)}\n\nA sync overwrites manual changes, so first commit any that you want to keep.`;
+    : `The drift check didn't change any nodes. To apply the configuration from Git, comment:\n\n${commandBlock(["sync"], context)}\n\nTo keep a manual change instead, commit it first.`;
   const details = diff
     ? `Lines with \`-\` are live, and lines with \`+\` are in Git.\n\n${diff}`
     : `See ${link("the workflow run's summary", context.runUrl)} for the diff.`;

@@ -112,14 +112,15 @@ export function completeFindings(
   // Hints in a terminal rarely need a plan ID, because the CLI shows the plan again, unless `--yes` is set.
   const includesPlanId = reader.kind === "comment" || findings.some(offersConfirmation);
   const consenting = withConsents(subject.command, findings);
-  // The ID of a resumed plan only fits `continue`.
-  const confirming = withPlanId(consenting, includesPlanId && !resumes ? plan : undefined);
 
   const commandFor = (finding: GateFinding) => {
     if (resumes && finding.code === "plan_outdated") return withPlanId("continue", plan);
-    if (finding.consent || offersConfirmation(finding)) return confirming;
     // Another flag changes the plan and its ID, but the command still needs the plan's consents.
-    return offeredConsent(finding) ? consenting : subject.command;
+    if (!finding.consent && !offersConfirmation(finding)) return offeredConsent(finding) ? consenting : subject.command;
+
+    // The ID of a resumed plan only fits `continue`.
+    const accepting = withConsents(consenting, [{ ...finding, severity: "error" }]);
+    return withPlanId(accepting, includesPlanId && !resumes ? plan : undefined);
   };
   return redactor.data(findings).map((one) => completeHints(one, { ...subject, command: commandFor(one) }, reader));
 }

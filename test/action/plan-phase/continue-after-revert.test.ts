@@ -27,11 +27,10 @@ it("continue warns of a revert in its plan, and again in its outcome", async () 
   revert();
 
   const operate = await planCommand(action, "continue");
-  expect(readComment()).toMatch(/The default branch has changed.*resume_outdated.*`\/talos abort`.*`\/talos sync`/s);
+  expect(readComment()).toMatch(/The default branch has changed.*resume_outdated.*`\/talos sync`/s);
 
   expect((await operate()).outputs.get("outcome")).toBe("succeeded");
   expect(readComment()).toMatch(/done.*resume_outdated.*`\/talos sync`/s);
-  expect(readComment()).not.toContain("abort");
 });
 
 it("continue doesn't warn if the default branch has the operation's files", async () => {

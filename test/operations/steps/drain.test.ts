@@ -27,12 +27,11 @@ describe("operate() with a drain", () => {
     world.at("w1").pods = [bare, pod("scratch", scratch), pod("agent", { ...scratch, owner: "DaemonSet" })];
 
     expect((await prepare("reboot w1")).findings).toMatchObject([
+      { code: "drain_loses_data", severity: "warning", evidence: ["no controller, so not recreated: media/bare"] },
       {
         code: "drain_loses_data",
-        evidence: [
-          "no controller, so not recreated: media/bare",
-          "emptyDir is cleared, as in any rollout: media/scratch",
-        ],
+        severity: "info",
+        evidence: ["emptyDir is cleared, as in any rollout: media/scratch"],
       },
     ]);
   });

@@ -248,6 +248,11 @@ describe("an inline manifest", () => {
     ]);
   });
 
+  it("names the container of a line that is only deleted", () => {
+    const live = manifest({ name: "app", args, tty: true });
+    expect(shown({ live, desired: manifest({ name: "app", args }) }).flat()).toContain("   - name: app");
+  });
+
   it("names the container and the namespace in JSON", () => {
     const json = (privileged: boolean) => {
       const pod = { metadata: { namespace: "prod", args }, spec: { containers: [{ name: "app", args, privileged }] } };
