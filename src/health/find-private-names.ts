@@ -7,8 +7,10 @@
  */
 
 import type { IdentifiedNode } from "../desired/layouts/identify-nodes.ts";
+import { splitHostname } from "../diff/redaction/split-hostname.ts";
 import type { MachineConfig } from "../talos/tree/machine-config.ts";
 import type { ClusterObservation } from "./observation.ts";
+import { listHostnames, listPods } from "./observed-names.ts";
 import { listObjectNames, readConfigNames } from "./read-config-names.ts";
 
 /** What the default branch says. `configs` lacks the nodes that can't be rendered. */
@@ -60,25 +62,14 @@ export function findPrivateNames(
   return [...new Set(names.filter(isPrivate))];
 }
 
-/** Talos splits `m01.plum.example` into the hostname `m01` and the domain `plum.example`. */
-function partsOfHostname(hostname: string): readonly string[] {
-  if (/^[\d.]+$/.test(hostname)) return [hostname];
-
-  const [first = "", ...domain] = hostname.split(".");
-  return [hostname, first, ...(domain.length > 1 ? [domain.join(".")] : [])];
-}
-
-function listHostnames({ nodes, kubernetes }: ClusterObservation): readonly string[] {
-  const machines = nodes.flatMap(({ reading }) => (reading.kind === "read" ? [reading.facts] : []));
-  return [
-    ...machines.flatMap(({ hostname, kubernetesName = hostname }) => [hostname, kubernetesName]),
-    ...machines.flatMap(({ etcd }) => etcd?.members ?? []).map(({ hostname }) => hostname),
-    ...(kubernetes.kind === "read" ? kubernetes.facts.nodes.map(({ name }) => name) : []),
-  ];
+/** Lists a name, its hostname, and its domain unless that is a single label such as `lan`. */
+function partsOfHostname(name: string): readonly string[] {
+  const { hostname, domain } = splitHostname(name);
+  return domain.includes(".") ? [name, hostname, domain] : [name, hostname];
 }
 
 /** Lists the names of static pods, which come from a config even if their node can't be read. */
-function listStaticPods({ kubernetes }: ClusterObservation): readonly string[] {
-  const pods = kubernetes.kind === "read" ? kubernetes.facts.pods.filter(({ mirror }) => mirror) : [];
+function listStaticPods(observation: ClusterObservation): readonly string[] {
+  const pods = listPods(observation).filter(({ mirror }) => mirror);
   return pods.flatMap(({ namespace, name, node }) => [namespace, name.replace(`-${node}`, "")]);
 }

@@ -8,6 +8,7 @@ import { squeeze, ValueIndex, type ValueMatch } from "./match-values.ts";
 import { type PlaceholderKind, replaceRanges } from "./placeholders.ts";
 import type { SafeText } from "./redacted.ts";
 import { secretForms, secretParts } from "./secret-forms.ts";
+import { splitHostname } from "./split-hostname.ts";
 
 type SecretRange = ValueMatch & { readonly kind?: PlaceholderKind };
 /** Which random-looking tokens are hidden: all in `text`, all but UUIDs in a `setting`, and none if `public`. */
@@ -121,7 +122,7 @@ export class KnownSecrets implements Scrubber {
 
   /** Redacts a resolved hostname like a name, unless Git has it. Talos and Kubernetes show it without its domain. */
   addHostname(value: string): void {
-    const hostname = /^[\d.]+$/.test(value) ? value : value.replace(/\..*/s, "");
+    const { hostname } = splitHostname(value);
     if (this.hostnames.has(hostname) || this.sources.visibleTexts.has(hostname)) return;
 
     const find = createNameFinder([hostname]);
