@@ -1,11 +1,12 @@
 import { createNameFinder } from "../diff/redaction/create-name-finder.ts";
 import type { Redactor } from "../diff/redaction/create-redactor.ts";
+import { placeholder } from "../diff/redaction/placeholders.ts";
 import { redactData, type SafeText } from "../diff/redaction/redact-data.ts";
 import type { ClusterObservation } from "./observation.ts";
 import { listHostnames, listObservedObjects, listPods } from "./observed-names.ts";
 
 /**
- * Returns a function that hides the names from the cluster, such as pod names, that contain a secret.
+ * Returns a function that hides the names from the cluster, such as pod names, that contain a secret or are suspect.
  * The names of the nodes in the settings stay visible.
  */
 export function createNameRedactor(observation: ClusterObservation, redactor: Redactor): <Data>(data: Data) => Data {
@@ -13,7 +14,9 @@ export function createNameRedactor(observation: ClusterObservation, redactor: Re
   const labels = listPods(observation).flatMap((pod) => Object.entries(pod.labels).flat());
   const hostnames = [...listHostnames(observation), ...redactor.secretHostnames];
   const names = new Set([...hostnames, ...listObservedObjects(observation), ...labels]);
-  const secretNames = [...names].filter((name) => redactor.liveText(name) !== name);
+  const suspectNames = new Set(observation.suspectNames);
+  const hide = (name: string) => (suspectNames.has(name) ? placeholder() : redactor.liveText(name));
+  const secretNames = [...names].filter((name) => hide(name) !== name);
   if (secretNames.length === 0) return (data) => data;
 
   const nodeNames = new Set(observation.nodes.map(({ node }) => node.name));
@@ -24,7 +27,7 @@ export function createNameRedactor(observation: ClusterObservation, redactor: Re
 
     const found = findNames(text).filter(({ value }) => !nodeNames.has(value));
     return found.reduceRight(
-      (rest, { start, end, value }) => rest.slice(0, start) + redactor.liveText(value) + rest.slice(end),
+      (rest, { start, end, value }) => rest.slice(0, start) + hide(value) + rest.slice(end),
       text,
     );
   };

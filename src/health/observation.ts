@@ -13,6 +13,8 @@ export interface ClusterObservation {
   readonly nodes: readonly ObservedNode[];
   readonly kubernetes: KubernetesReading;
   readonly access: TalosAccess;
+  /** Set by `redactObservation` if it can't tell which object names came from a secret store. Reports hide them all. */
+  readonly suspectNames?: readonly string[];
 }
 
 export interface TalosAccess {

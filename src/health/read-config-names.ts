@@ -1,6 +1,6 @@
 /** Reads the hostnames, addresses and object names that machine configs give to things in the cluster. */
 
-import { UserError } from "../shared/errors.ts";
+import { ignoreUserError } from "../shared/errors.ts";
 import { isIpAddress } from "../talos/fields/ip-address.ts";
 import { type ConfigNode, childrenOf, itemsAt, nodeAt, scalarAt } from "../talos/tree/config-node.ts";
 import type { MachineConfig } from "../talos/tree/machine-config.ts";
@@ -10,7 +10,7 @@ interface ConfigNames {
   readonly hostnames: ReadonlySet<string>;
   /** Addresses, and the names of static pods. */
   readonly others: ReadonlySet<string>;
-  /** The texts of the inline manifests. */
+  /** The text of each YAML document in the inline manifests, so that the parser's limits apply to one at a time. */
   readonly manifests: ReadonlySet<string>;
 }
 
@@ -27,10 +27,14 @@ export function readConfigNames(configs: readonly (MachineConfig | undefined)[])
   // The name of a virtual IP's document is its address.
   const addresses = textsOf((key, text) => addressKeys.has(key) || (key === "name" && isIpAddress(text)));
   const pods = fields.flatMap(([key, node]) => (key === "metadata" ? namesInMetadata(node) : []));
+  const inline = fields.flatMap(([key, node]) =>
+    key === "inlineManifests" ? (scalarAt(node, "contents")?.text ?? []) : [],
+  );
+  const manifests = new Set([...inline, ...textsOf((key) => key === "manifest")]);
   return {
     hostnames: new Set(textsOf((key) => key === "hostname")),
     others: new Set([...addresses.map(hostOf), ...pods]),
-    manifests: new Set(textsOf((key) => key === "contents" || key === "manifest")),
+    manifests: new Set([...manifests].flatMap((text) => text.split(/^---(?=\s|$)/m))),
   };
 }
 
@@ -53,16 +57,19 @@ function namesInMetadata(metadata: ConfigNode | undefined): readonly string[] {
   return ["name", "namespace"].flatMap((key) => scalarAt(metadata, key)?.text ?? []);
 }
 
-/** Lists the names and namespaces in a manifest. Talos creates no objects from invalid YAML. */
-export function listObjectNames(manifest: string): readonly string[] {
+/**
+ * Lists the names and namespaces in a manifest.
+ *
+ * @returns undefined if the manifest can't be parsed, or has something other than an object, such as a reference
+ */
+export function listObjectNames(manifest: string): readonly string[] | undefined {
   try {
-    const objects = parseYaml(manifest, { file: "an inline manifest", numbersDuplicates: true });
-    return objects
-      .flatMap((object) => [object, ...itemsAt(object, "items")])
-      .flatMap((object) => namesInMetadata(nodeAt(object, "metadata")));
+    const documents = parseYaml(manifest, { file: "an inline manifest", numbersDuplicates: true });
+    const objects = documents.flatMap((document) => [document, ...itemsAt(document, "items")]);
+    if (objects.some(({ kind }) => kind !== "map")) return undefined;
+    return objects.flatMap((object) => namesInMetadata(nodeAt(object, "metadata")));
   } catch (error) {
-    if (error instanceof UserError) return [];
-    throw error;
+    return ignoreUserError(error);
   }
 }
 

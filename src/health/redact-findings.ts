@@ -6,6 +6,9 @@ import type { ClusterObservation } from "./observation.ts";
 /** The code prefixes of the findings whose evidence quotes an object or an error from the cluster. */
 const quotingCodes = ["check_", "storage_", "kubernetes_unreadable", "lock_unavailable", "upgrader_unreadable"];
 
+/** The code prefixes of the findings whose evidence can name objects that aren't in the observation. */
+const listingCodes = ["apps_", "check_", "storage_"];
+
 /** The code prefixes of the findings that have names from the cluster. Only node names can be from a pull request. */
 const namingCodes = [
   ...quotingCodes,
@@ -26,11 +29,23 @@ export function redactFindings(plan: {
   const { findings, observation, redactor } = plan;
   const redactNames = createNameRedactor(observation, redactor);
 
-  return findings.map((finding) => {
-    const isAmong = (prefixes: readonly string[]) => prefixes.some((prefix) => finding.code.startsWith(prefix));
-    if (!isAmong(namingCodes)) return finding;
+  return findings.map((finding) =>
+    isAmong(namingCodes, finding) ? redactNames(redactEvidence(finding, observation, redactor)) : finding,
+  );
+}
 
-    const evidence = isAmong(quotingCodes) ? finding.evidence.map(redactor.liveText) : finding.evidence;
-    return redactNames({ ...finding, evidence });
-  });
+/** Redacts evidence that quotes the cluster, and withholds it if it can have a private name that isn't known. */
+export function redactEvidence(
+  finding: GateFinding,
+  { suspectNames }: ClusterObservation,
+  redactor: Redactor,
+): GateFinding {
+  const isWithheld = suspectNames !== undefined && isAmong(listingCodes, finding) && finding.evidence.length > 0;
+  if (isWithheld) return { ...finding, evidence: ["details withheld, because an inline manifest couldn't be read"] };
+
+  return isAmong(quotingCodes, finding) ? { ...finding, evidence: finding.evidence.map(redactor.liveText) } : finding;
+}
+
+function isAmong(prefixes: readonly string[], { code }: GateFinding): boolean {
+  return prefixes.some((prefix) => code.startsWith(prefix));
 }

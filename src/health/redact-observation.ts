@@ -5,7 +5,7 @@ import type { Cluster, Node } from "../desired/cluster/cluster.ts";
 import type { RepositoryFiles } from "../desired/cluster/repository-files.ts";
 import { hasConfigs } from "../desired/cluster/require-configs.ts";
 import { openRenderContext } from "../desired/config/open-render-context.ts";
-import { configsOf, desireNodes, nodeConcurrency } from "../desired/layouts/desire-nodes.ts";
+import { desireNodes, nodeConcurrency } from "../desired/layouts/desire-nodes.ts";
 import { clusterAt } from "../desired/layouts/discover-nodes.ts";
 import { identifyNodes } from "../desired/layouts/identify-nodes.ts";
 import { parseLiveConfig } from "../diff/compare-node.ts";
@@ -50,13 +50,15 @@ export async function redactObservation(
     mayHaveReferences ? readGit(source, abortable).catch(ignoreUserError) : undefined,
   ]);
 
-  if (mayHaveReferences) {
+  const found = mayHaveReferences ? findPrivateNames(observation, live, inGit ?? { nodes: [], built: [] }) : undefined;
+  if (found) {
     redactor.addVisible(observation.nodes.flatMap(({ node }) => [node.name, node.address]));
-    redactor.learnNames(findPrivateNames(observation, live, inGit ?? { nodes: [], configs: [] }));
+    redactor.learnNames(found.names);
   }
 
   const nodes = observation.nodes.map((node, index) => withRedactedReasons(node, live[index], { redactor, tokens }));
-  return { ...observation, nodes, kubernetes: withRedactedProblem(observation.kubernetes, redactor) };
+  const kubernetes = withRedactedProblem(observation.kubernetes, redactor);
+  return { ...observation, nodes, kubernetes, suspectNames: found?.suspectNames };
 }
 
 async function readLiveConfig(node: Node, liveNodes: LiveNodes, abortable: Abortable) {
@@ -68,7 +70,7 @@ async function readGit({ cluster, defaultBranch }: RedactionSource, abortable: A
   const clusterInGit = await clusterAt(cluster, defaultBranch, abortable);
   const context = await openRenderContext(defaultBranch, abortable);
   const nodes = await identifyNodes(clusterInGit, context);
-  return { nodes, configs: configsOf(await desireNodes(clusterInGit, nodes, context)) };
+  return { nodes, built: await desireNodes(clusterInGit, nodes, context) };
 }
 
 function withRedactedProblem(reading: KubernetesReading, { liveText }: Redactor): KubernetesReading {

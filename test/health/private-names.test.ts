@@ -12,6 +12,7 @@ import { watchCluster } from "../support/watch-cluster.ts";
 const secrets = {
   HOST_1: "zeus.plum.example",
   HOST_2: "Hera",
+  NEW: "plum",
   DOMAIN: "quince.example",
   NAMESPACE: "medlar",
   WORD: "worker",
@@ -32,12 +33,15 @@ const manifest = `
         ---
         { apiVersion: v1, kind: ConfigMap, metadata: { name: ak://talos/WORD } }`;
 
-async function startCluster() {
+async function startCluster({ inBase = manifest, inNode2 = "" } = {}) {
   const { root } = await exampleRepository("talos-v1.13");
   const folder = await temporaryFolder();
   await cp("examples/secrets", folder, { recursive: true });
   const values = JSON.parse(await readFile(join(folder, "talos.json"), "utf8"));
   await writeFile(join(folder, "talos.json"), JSON.stringify({ ...values, ...secrets }));
+  await editFile(join(root, "..", "secrets.json"), (text) =>
+    text.replace('{"talos":{', `{"talos":{${JSON.stringify(secrets).slice(1, -1)},`),
+  );
 
   const edit = (path: string, from: string, to: string) => editFile(join(root, path), (text) => text.replace(from, to));
   const setHostname = (node: string, to: string) =>
@@ -46,7 +50,8 @@ async function startCluster() {
   await setHostname("k8s-2", "ak://talos/HOST_2");
   await setHostname("k8s-3", "k8s-3.ak://talos/DOMAIN");
   await edit(base, "  kubelet:\n", "  kubelet:\n    registerWithFQDN: true\n");
-  await edit(base, "  clusterName: main", `  clusterName: main${manifest}`);
+  if (inBase) await edit(base, "  clusterName: main", `  clusterName: main${inBase}`);
+  if (inNode2) await edit("kubernetes/talos/nodes/k8s-2.yaml.j2", "machine:\n", `cluster:${inNode2}\nmachine:\n`);
   const vip = "---\napiVersion: v1alpha1\nkind: Layer2VIPConfig\nname: ak://talos/VIP\nlink: bond0\n---";
   await edit("kubernetes/talos/nodes/k8s-1.yaml.j2", "\n---", `\n${vip}`);
   await edit(base, "https://192.168.42.120:6443", "https://ak://talos/VIP:6443");
@@ -104,12 +109,46 @@ describe("names from a secret store", () => {
     expect(text).toMatch(/<secret> +[0-9a-f]{16}|<secret> \([0-9a-f]+\)/);
   });
 
+  it("are hidden in a manifest with more documents than a config may have", async () => {
+    const { run } = await startCluster({ inBase: manifest + "\n        ---".repeat(1100) });
+
+    const text = await run("reboot k8s-1 --dry-run");
+    expect(text).not.toMatch(anySecret);
+    expect(text).toContain("media/jellyfin-0");
+  });
+
+  it.each([
+    { name: "can't be parsed", inBase: manifest.replace("        ---", "          labels: !tag {}\n$&") },
+    { name: "is only on a machine that is down", inBase: "", inNode2: manifest },
+  ])("are hidden with all other object names if a manifest $name", async (manifests) => {
+    const { cluster, run } = await startCluster(manifests);
+    cluster.node("k8s-2").cutPower();
+
+    const text = await run("reboot k8s-1 --dry-run");
+    expect(text).not.toMatch(anySecret);
+    expect(text).not.toContain("jellyfin");
+    expect(text).toContain("details withheld");
+  });
+
+  it("are hidden in the plans that install a machine", async () => {
+    const { cluster, edit, run } = await startCluster();
+    const node = cluster.node("k8s-1");
+    node.swapMachine();
+    await node.until(({ apiUp }) => apiUp);
+    await node.settled();
+    // The plan looks the image up, so its registry is a port on which nothing listens.
+    await edit(base, "factory.talos.dev", "127.0.0.1:1");
+    const settings = `    maintenanceAddresses: { k8s-1: "${node.endpoint}" }\n`;
+    await edit(".github/talos-chatops.yaml", "  main:\n", `$&${settings}`);
+
+    const text = await run("join k8s-1 --dry-run", "replace k8s-1 --dry-run");
+    expect(text).not.toMatch(anySecret);
+    expect(text).toContain("installs Talos");
+    expect(text).toContain("Deletes the Kubernetes Node <secret>");
+  });
+
   it("are hidden if the operation itself gives a node its hostname", async () => {
-    const { cluster, root, edit, run } = await startCluster();
-    const store = join(root, "..", "secrets.json");
-    await editFile(store, (text) =>
-      text.replace('{"talos":{', `{"talos":{${JSON.stringify({ ...secrets, NEW: "plum" }).slice(1, -1)},`),
-    );
+    const { cluster, edit, run } = await startCluster();
     await edit("kubernetes/talos/nodes/gpu-1.yaml.j2", "hostname: gpu-1", "hostname: ak://talos/NEW");
     await edit(".github/talos-chatops.yaml", "object.metadata.namespace == 'kube-system'", "true");
 

@@ -26,7 +26,7 @@ import { describeFailedProbes } from "../../health/node-probes/describe-failed-p
 import type { ClusterObservation } from "../../health/observation.ts";
 import { observeCluster, publicTokens } from "../../health/observe-cluster.ts";
 import type { EffectProbe, KubernetesProbe, NodeProbe, OutboundProbe } from "../../health/probes.ts";
-import { redactFindings } from "../../health/redact-findings.ts";
+import { redactEvidence } from "../../health/redact-findings.ts";
 import { redactObservation } from "../../health/redact-observation.ts";
 import { readStorage } from "../../health/storage/read-storage.ts";
 import { gateStorageHealth } from "../../health/storage/storage-health.ts";
@@ -147,7 +147,7 @@ function redactReport(report: ClusterReport, observation: ClusterObservation, re
   const members = report.etcd.members.map((member) =>
     isNode(member.name) ? member : { ...member, name: redactor.liveText(member.name) },
   );
-  const findings = redactFindings({ findings: report.findings, observation, redactor });
+  const findings = report.findings.map((finding) => redactEvidence(finding, observation, redactor));
 
   const redactNames = createNameRedactor(observation, redactor);
   const nodes = report.nodes.map((node) => (node.state === "invalid" ? node : redactNames(node)));
