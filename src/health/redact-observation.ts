@@ -14,6 +14,7 @@ import { createRedactor, type Redactor } from "../diff/redaction/create-redactor
 import { ignoreUserError } from "../shared/errors.ts";
 import type { MachineConfig } from "../talos/tree/machine-config.ts";
 import { findPrivateNames, type NamesInGit } from "./find-private-names.ts";
+import type { NodeTarget } from "./intent.ts";
 import type { ClusterObservation, KubernetesReading, ObservedNode } from "./observation.ts";
 import { publicTokens } from "./observe-cluster.ts";
 import type { Abortable } from "./probes.ts";
@@ -22,6 +23,10 @@ interface RedactionSource {
   readonly cluster: Cluster;
   /** Decides which names are public. A pull request can't, because it may contain guesses at a secret. */
   readonly defaultBranch: RepositoryFiles;
+  /** The rendered default branch, if the caller already has it. */
+  readonly inGit?: NamesInGit;
+  /** The desired images, whose schematic IDs stay readable. */
+  readonly targets?: readonly NodeTarget[];
   readonly liveNodes: LiveNodes;
   readonly redactor: Redactor;
 }
@@ -36,7 +41,7 @@ export async function redactObservation(
   abortable: Abortable,
 ): Promise<ClusterObservation> {
   const { cluster, liveNodes, redactor } = source;
-  const tokens = publicTokens(observation);
+  const tokens = publicTokens(observation, source.targets);
   for (const token of tokens) redactor.allow(token);
 
   // A repository without configs has no secret references either.
@@ -47,7 +52,7 @@ export async function redactObservation(
       : undefined;
   const [live, inGit] = await Promise.all([
     pMap(observation.nodes, readConfig, { concurrency: nodeConcurrency }),
-    mayHaveReferences ? readGit(source, abortable).catch(ignoreUserError) : undefined,
+    mayHaveReferences ? (source.inGit ?? readGit(source, abortable).catch(ignoreUserError)) : undefined,
   ]);
 
   const found = mayHaveReferences ? findPrivateNames(observation, live, inGit ?? { nodes: [], built: [] }) : undefined;

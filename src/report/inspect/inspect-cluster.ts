@@ -5,8 +5,8 @@ import { selectNodes } from "../../chatops/select-nodes.ts";
 import { type Cluster, checkJobsOf, type Node } from "../../desired/cluster/cluster.ts";
 import { findOptionalWorkers } from "../../desired/cluster/optional-workers.ts";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
-import { openRenderContext, type RenderContext } from "../../desired/config/open-render-context.ts";
-import { desireStates } from "../../desired/layouts/desire-nodes.ts";
+import { openRenderContext } from "../../desired/config/open-render-context.ts";
+import { type DesiredResult, desireStates } from "../../desired/layouts/desire-nodes.ts";
 import { type IdentifiedNode, identifyNodes } from "../../desired/layouts/identify-nodes.ts";
 import type { LiveNodes } from "../../diff/live-nodes.ts";
 import type { Redactor } from "../../diff/redaction/create-redactor.ts";
@@ -24,7 +24,7 @@ import { describeUnrunJob, runChecks, skippedChecks } from "../../health/gates/r
 import { desiredTarget, type NodeTarget } from "../../health/intent.ts";
 import { describeFailedProbes } from "../../health/node-probes/describe-failed-probes.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
-import { observeCluster, publicTokens } from "../../health/observe-cluster.ts";
+import { observeCluster } from "../../health/observe-cluster.ts";
 import type { EffectProbe, KubernetesProbe, NodeProbe, OutboundProbe } from "../../health/probes.ts";
 import { redactEvidence } from "../../health/redact-findings.ts";
 import { redactObservation } from "../../health/redact-observation.ts";
@@ -90,17 +90,19 @@ export async function inspectCluster(
     const checks = runsChecks ? cluster.checks : [];
     const observing = observeCluster(nodes, access, { signal });
     // The checks and the lock need the Kubernetes API, so their results are undefined while etcd is down.
-    const [observed, checkFindings = skippedChecks(checks), targets, lockReading, storage] = await Promise.all([
+    const [observed, checkFindings = skippedChecks(checks), built, lockReading, storage] = await Promise.all([
       observing,
       unlessEtcdIsDown(observing, (abortable) => runChecks(checks, access.kubernetes, abortable), {
         signal,
       }),
-      readTargets(cluster, identified, context, redactor),
+      desireStates(cluster, identified, context, { concurrency }),
       unlessEtcdIsDown(observing, (abortable) => readLock(access.lock, abortable.signal), { signal }),
       runsChecks ? observing.then((observation) => readStorage(observation, access, { now, signal })) : [],
     ]);
-    for (const token of publicTokens(observed, [...targets.values()])) redactor.allow(token);
-    const observation = await redactObservation(observed, { ...access, cluster, defaultBranch, redactor }, { signal });
+    const targets = learnTargets(built, redactor);
+    const inGit = files.revision === defaultBranch.revision ? { nodes: identified, built } : undefined;
+    const source = { ...access, cluster, defaultBranch, inGit, targets: [...targets.values()], redactor };
+    const observation = await redactObservation(observed, source, { signal });
 
     const selectedNodes = observation.nodes.filter(({ node }) => chosen.has(node.name));
     const kubernetes = observation.kubernetes.kind === "read" ? access.kubernetes : undefined;
@@ -230,14 +232,8 @@ async function findBadChanges(
   return describeBadChanges(lock.badChanges, new Map(await pMap(affectedNodes, read, { concurrency })), observation);
 }
 
-/** Renders each node's desired Talos image, without using a secret store. Nodes that fail to render are omitted. */
-async function readTargets(
-  cluster: Cluster,
-  nodes: readonly IdentifiedNode[],
-  context: RenderContext,
-  redactor: Redactor,
-): Promise<ReadonlyMap<string, NodeTarget>> {
-  const built = await desireStates(cluster, nodes, context, { concurrency });
+/** Lists each node's desired Talos image, and shows the redactor its config. Nodes that failed to render are omitted. */
+function learnTargets(built: readonly DesiredResult[], redactor: Redactor): ReadonlyMap<string, NodeTarget> {
   const targets = built.flatMap((result): [string, NodeTarget][] => {
     if (result.kind === "failed") return [];
     if (result.desired.config) redactor.addSource(result.desired.config, "proposed");
