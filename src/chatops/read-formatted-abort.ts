@@ -14,16 +14,21 @@ const mentions = /^(?:\s*@[\w/[\]-]+[,:]?)*\s*(?:please,? +)?/i;
 /** A quote, a list item or an indented code block holds someone else's text, or an example. */
 const foreignText = /^(?:\s*(?:>|[-+*] )| {4}|\t)/;
 
-const describingVerbs = "stops|aborts|cancels|ends|finishes|works|fails|means|leaves|lets|takes|seems|waits|makes";
+/** These describe the command even after a colon or a dash, as in a list of commands. */
+const describingVerbs = "stops|aborts|cancels|discards|ends|finishes|means|leaves|lets|releases";
+/** After a colon or a dash, these start a reason, as in "`/talos abort` - takes too long". */
+const ambiguousVerbs = "works|fails|takes|seems|waits|makes";
 const otherVerbs =
   "is|was|does|did|has|had|will|won|would|can|cannot|could|should|may|might|must|stopped|worked|failed";
+const adverb = "(?:(?:[a-z]+ly|just|also|always|never|still) +)?";
 /** What follows the command in "`/talos abort` stops the rollout", "`/talos abort` if it hangs" or a question. */
 const sentence = new RegExp(
   [
     String.raw`^(?:['’]s|\s*\?)`,
-    String.raw`^\s*[:—–-]?\s+(?:(?:[a-z]+ly|just|also|always|never|still) +)?(?:${describingVerbs})\b`,
+    String.raw`^\s*[:—–-]?\s+${adverb}(?:${describingVerbs})\b`,
+    String.raw`^\s+${adverb}(?:${ambiguousVerbs})\b`,
     String.raw`^\s+(?:${otherVerbs})(?:n?['’]t)?\b`,
-    String.raw`^\s+(?:if|when|in case|on a)\b`,
+    String.raw`^\s+(?:if|when|in case|on a|or +/talos)\b`,
   ].join("|"),
   "i",
 );

@@ -42,6 +42,7 @@ async function startJob(ownerType = "Organization") {
     repository: "acme/home-ops",
     log,
     paced: false,
+    retryUnitMs: 1,
   });
 
   /** Polls once after each step. Returns who was passed on to the lock. */
@@ -138,6 +139,16 @@ test.each([
     expect(await relay([wait, wait, wait], { lockedAtTry, pausedAt })).toEqual(asked);
   },
 );
+
+test("relayAbort() passes on an edit that GitHub reports late", async () => {
+  const { time, say, relay } = await startJob();
+  time.now -= 99_000;
+  const comment = Object.assign(say("acme", "/talos abort"), { updatedAt: later });
+  const staleAnswers = [null];
+  Object.defineProperty(comment, "editedAt", { get: () => (staleAnswers.length > 0 ? staleAnswers.pop() : later) });
+
+  expect(await relay([wait])).toEqual(["acme"]);
+});
 
 test("relayAbort() reads a flood once, and pays nothing while no comment is new", async () => {
   const { time, quota, say, relay } = await startJob();

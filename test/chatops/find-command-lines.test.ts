@@ -179,6 +179,7 @@ describe("findCommandLines()", () => {
     ...["@talos-chatops /talos abort", "@talos-chatops[bot], `/talos cancel`", "**@bob @acme/ops: /Talos Abort!**"],
     ...["`/talos abort` please", "`/talos abort`, wrong node", "@bot /talos abort this is the wrong version"],
     ...["\r\n`/talos abort`\r\n\r\nSorry", "**/talos abort** (pods are crashing)", "@bot\u00a0/talos abort"],
+    ...["`/talos abort` - takes too long", "**/talos abort**: still fails on m2"],
     ...["`/talos abort` pods are crashing", "@bot /talos abort looks wrong", "`/talos abort` - why is m1 down?"],
     ...["/talos **abort**", "/talos _abort_", "**/talos** abort", "@bot /talos `abort`", "@bot please /talos abort"],
     ...["@bot\n`/talos abort`", "~~/talos sync~~\n/talos abort", "~~/talos sync~~ /talos abort", "“/talos abort”"],
@@ -201,6 +202,7 @@ describe("findCommandLines()", () => {
     ...["@bob `/talos abort` is the way out", "@bob you can use /talos abort", "Should we `/talos abort`"],
     ...["Use this:\n```\n/talos abort\n```", "```\n/talos abort\n/talos sync\n```", "~~/talos abort~~"],
     ...["`/talos aborted`", "`/talos sync`", "**/talos sync**", "@bot /talos sync", "```\n/talos sync\n```"],
+    ...["`/talos abort` discards the operation", "`/talos abort` or `/talos continue`?"],
     ...["`/talos abort`: stops the rollout", "`/talos abort` really stops it", "`/talos abort`'s reply is odd"],
     ...["@bob `/talos abort` in case it hangs", "`/talos abort`? Or wait.", "`/talos abort --help`"],
   ])("finds nothing in %j", (comment) => expect(scanComment(comment)).toBeUndefined());
