@@ -4,7 +4,14 @@ import type { GateFinding } from "./gate.ts";
 import type { ClusterObservation } from "./observation.ts";
 
 /** The code prefixes of the findings whose evidence quotes an object or an error from the cluster. */
-const quotingCodes = ["check_", "storage_", "kubernetes_unreadable", "lock_unavailable", "upgrader_unreadable"];
+const quotingCodes = [
+  "check_",
+  "storage_",
+  "effect_unreadable",
+  "kubernetes_unreadable",
+  "lock_unavailable",
+  "upgrader_unreadable",
+];
 
 /** The code prefixes of the findings whose evidence can name objects that aren't in the observation. */
 const listingCodes = ["apps_", "check_", "storage_"];

@@ -14,6 +14,7 @@ import { isDueForRenewal } from "../../shared/renewal.ts";
 import { checkDefaultBranch } from "../command/check-default-branch.ts";
 import { readSyncState } from "../command/read-sync-state.ts";
 import type { Job } from "../job/open-job.ts";
+import { describeError } from "../job/outputs.ts";
 import { sectionContext } from "./note-news.ts";
 
 /** Reads the nodes, the last operations and the talosconfig. A section that can't be read says so. */
@@ -45,8 +46,9 @@ export async function readSections(cluster: Cluster, sha: string, job: Job): Pro
 
   const fallbackSection = (status: Status, lead: string) => (error: unknown) => {
     if (!(error instanceof UserError)) throw error;
-    publisher.log.info(`Cannot read data for the dashboard: ${error.message}`);
-    return composeUnread(status, lead, redactor.text(error.message), context);
+    const { message } = describeError(error, redactor);
+    publisher.log.info(`Cannot read data for the dashboard: ${message}`);
+    return composeUnread(status, lead, message, context);
   };
   const [nodes, operations, talosconfig] = await Promise.all([
     readNodes().catch(fallbackSection("unhealthy", "The nodes can't be read.")),
