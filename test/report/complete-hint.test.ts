@@ -21,7 +21,7 @@ describe("completeHint()", () => {
     ["`restore <snapshot>`", fleet, "`/talos restore <snapshot> --cluster prod`"],
     ["`help`", fleet, "`/talos help`"],
     ["`kubeconfig`", {}, "`talos-chatops kubeconfig`"],
-    ["`join w02`", fleet, "`talos-chatops join w02 --cluster prod`"],
+    ["`join w02`", fleet, "`/talos join w02 --cluster prod`"],
     ["`join w02 --confirm w02`", {}, "`/talos join w02 --confirm w02`"],
     ["`replace m02`", {}, "`/talos replace m02`"],
     ["`replace` or `kubectl uncordon m02`", fleet, "`replace` or `kubectl uncordon m02`"],

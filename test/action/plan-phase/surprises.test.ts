@@ -132,13 +132,14 @@ describe("a change", () => {
 });
 
 describe("a manual change", () => {
-  it("asks before a node has a record, and a reviewer is warned too", async () => {
-    for (const settings of [undefined, {}]) {
-      const { open, plan, editByHand } = await startCluster(settings);
-      editByHand("m2", sysctl(1, 7));
-      const { reply } = await plan("sync", open(...sysctl(1, 2)).merge());
-      expect(reply).toMatch(/(not run|needs approval).*may overwrite a manual change to [^\n]* on m2\b/s);
-    }
+  it.each([
+    { settings: undefined, state: "not run" },
+    { settings: {}, state: "needs approval" },
+  ])("is found before a node has a record: $state", async ({ settings, state }) => {
+    const { open, plan, editByHand } = await startCluster(settings);
+    editByHand("m2", sysctl(1, 7));
+    const { reply } = await plan("sync", open(...sysctl(1, 2)).merge());
+    expect(reply).toMatch(new RegExp(`${state}.*may overwrite a manual change to [^\n]* on m2\\*`, "s"));
   });
 
   it("asks if it has undone the pull request", async () => {
@@ -180,7 +181,8 @@ describe("a pod without a controller", () => {
     expect(await confirmed.operate()).toBe("refused");
     expect(cluster.reboots).toEqual([]);
 
-    const last = await plan(copyCommand(issue.comments.at(-1)?.body ?? "", "reboot"), issue);
+    const newPlan = issue.comments.findLast(({ body }) => body.includes("the plan has changed"))?.body ?? "";
+    const last = await plan(copyCommand(newPlan, "reboot"), issue);
     cluster.at("m2").pods = cluster.at("m2").pods.filter(({ name }) => !name.startsWith("import"));
     expect(await last.operate()).toBe("succeeded");
   });
@@ -209,7 +211,6 @@ it("`continue` asks after a revert, also on an open pull request at the operatio
   cluster.at("m2").fault = "install-fails";
   expect(await run("upgrade m2", issue)).toBe("failed");
 
-  await cluster.time.pass(5_000);
   open(...update).merge();
   open(...talos("v1.13.9", "v1.13.8")).merge();
   expect((await plan("continue", issue)).reply).toMatch(/not run.*resume_outdated.*continue @plan-/s);
