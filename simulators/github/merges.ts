@@ -35,7 +35,8 @@ export function mergePull(state: State, thread: Thread, method: MergeMethod, sen
   return sha;
 }
 
-function changedPaths(objects: GitObjects, from: string, to: string): readonly string[] {
+/** Lists the files that differ between two commits. */
+export function changedPaths(objects: GitObjects, from: string, to: string): readonly string[] {
   const [before, after] = [objects.files(from), objects.files(to)];
   return Object.keys({ ...before, ...after }).filter((path) => !isSame(before[path], after[path]));
 }

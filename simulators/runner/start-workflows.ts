@@ -1,10 +1,11 @@
-/** Starts a repository's workflows by their triggers, as GitHub does. It knows the filters `workflows` and `branches`. */
+/** Starts a repository's workflows by their triggers, as GitHub does. It filters by workflows, branches and paths. */
 import { parse } from "yaml";
 import { commonFields } from "../github/event-fields.ts";
 import { dispatchEvent, type EventPayload, workflowRunEvent } from "../github/event-payloads.ts";
 import { waitUntil } from "../github/runs/repository-changes.ts";
 import { startRun } from "../github/runs/run-lifecycle.ts";
 import type { Repository, User, WorkflowRun, WorldEvent } from "../github/state.ts";
+import { passesPaths } from "./passes-paths.ts";
 import { type RunnerOptions, runWorkflow } from "./run-workflow.ts";
 
 export type WorkflowOptions = Pick<RunnerOptions, "world" | "repository" | "apiUrl" | "action" | "environment">;
@@ -85,15 +86,23 @@ interface Cause {
 async function trigger(event: EventPayload, { sender, sha, after }: Cause, running: Running) {
   const { world, repository } = running;
   const paths = Object.keys(repository.objects.files(sha)).filter((path) => {
-    const filter = path.startsWith(".github/workflows/") && parse(readText(repository, sha, path)).on[event.name];
+    const filter = path.startsWith(".github/workflows/") && filterOf(readText(repository, sha, path), event.name);
     const hasBranch = filter?.branches?.includes(event.ref.replace("refs/heads/", "")) ?? true;
-    return filter && (event.name !== "push" || hasBranch) && (after === undefined || filter.workflows.includes(after));
+    const hasPath = passesPaths({ paths: filter?.paths, ignored: filter?.["paths-ignore"] }, event, sha, repository);
+    const isAwaited = after === undefined || filter?.workflows?.includes(after);
+    return filter && (event.name !== "push" || hasBranch) && hasPath && isAwaited;
   });
 
   const start = { event: event.name, actor: sender, ref: event.ref, sha };
   const runs = paths.map((path) => startRun(world.state, repository, { ...start, path }));
   await Promise.all(runs.map((run) => execute(run, event, running)));
   return runs;
+}
+
+/** Returns the filters of a workflow's trigger, or undefined if the workflow doesn't have the trigger. */
+function filterOf(text: string, name: string) {
+  const filter = parse(text).on[name];
+  return filter === null ? {} : filter;
 }
 
 async function execute(run: WorkflowRun, event: EventPayload, running: Running): Promise<void> {
