@@ -134,18 +134,36 @@ async function screenTask(task: DiffTask, job: Job): Promise<Screening> {
     return { kind: "answered" };
   }
 
-  // Where a live plan is due, the push leaves its own check, because the pull request's run may leave none.
   const pulls = onDefaultBranch ? [] : await listBranchPulls(github, branch, { signal }).catch(ignoreUserError);
-  const pull = pulls?.[0];
-  if (pull !== undefined && (await listLiveDiffs(baseSha, job.repository)).length === 0) {
-    job.publisher.log.info(`Nothing to do: this branch's diff is posted on #${pull.number}`);
-    return { kind: "answered" };
-  }
+  if (pulls?.[0] !== undefined) return screenPushToPull(pulls[0], { baseSha, headSha }, job);
 
   // GitHub's comparison omits commits that a force push removed, so a force push needs a full diff with a warning.
   const keepsHistory =
     !onDefaultBranch || (await readMergeBase(github, { base: baseSha, head: headSha }, { signal })) === baseSha;
   return keepsHistory ? screenChanges({ baseSha, headSha }, job) : { kind: "needs-diff" };
+}
+
+/**
+ * Screens a push to a branch that has an open pull request.
+ *
+ * If the push takes back the last Talos change, the pull request no longer matches the workflow's `paths` filter, and
+ * only the push starts a run. So this run withdraws the plan.
+ * See "Git diff comparisons" in https://docs.github.com/actions/reference/workflow-syntax-for-github-actions
+ */
+async function screenPushToPull(
+  pull: PullRequestCommits,
+  push: Pick<PullRequestCommits, "baseSha" | "headSha">,
+  job: Job,
+): Promise<Screening> {
+  // The run of an earlier push must not withdraw the plan of a later one.
+  const isHead = pull.headSha === push.headSha;
+  const baseSha = pull.otherBase === undefined ? push.baseSha : pull.baseSha;
+  const screening = await screenChanges(isHead ? { ...pull, baseSha, isPush: true } : push, job);
+  // Where a live plan is due, the push leaves its own check, because the pull request's run may leave none.
+  if (screening.kind === "answered" || (await listLiveDiffs(push.baseSha, job.repository)).length > 0) return screening;
+
+  job.publisher.log.info(`Nothing to do: this branch's diff is posted on #${pull.number}`);
+  return { kind: "answered" };
 }
 
 /** Posts the diff of each open pull request from the branch, at the head that GitHub reports now. */

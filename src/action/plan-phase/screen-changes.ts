@@ -18,15 +18,19 @@ import { type Changes, findUnaffected, isBelow, type Unaffected } from "./find-u
 import { listLiveDiffs } from "./require-live-plan.ts";
 import { writeDiffOutputs } from "./write-diff-outputs.ts";
 
-/** The commits of a pull request or a push. A push has no `number`. */
-type ChangedCommits = Pick<PullRequestCommits, "baseSha" | "headSha"> & Partial<PullRequestCommits>;
+/** The commits of a pull request or a push. A push has a `number` only if it is the head of a pull request. */
+interface ChangedCommits extends Partial<PullRequestCommits> {
+  readonly baseSha: string;
+  readonly headSha: string;
+  readonly isPush?: boolean;
+}
 
 export type Screening =
   | { readonly kind: "answered" }
   /** `defaultSha` is the head of the default branch, if that has been read. */
   | { readonly kind: "needs-diff"; readonly defaultSha?: string };
 
-/** Handles changes that don't affect Talos: a pull request gets a check, a push nothing. If unsure, requests a diff. */
+/** Handles changes that don't affect Talos: a pull request gets a check, a push none. If unsure, requests a diff. */
 export async function screenChanges(commits: ChangedCommits, job: Job): Promise<Screening> {
   const { github, settingsPath, limit, signal } = job.repository;
   if (!showsAllChanges(commits, job)) return { kind: "needs-diff" };
@@ -48,9 +52,9 @@ export async function screenChanges(commits: ChangedCommits, job: Job): Promise<
   const unaffected = await findUnaffected(changes, { ...job.inputs, allowNodes: limit.allowNodes }, signal);
   if (unaffected === undefined) return needsDiff;
 
-  const { number, headSha } = commits;
+  const { number, headSha, isPush } = commits;
   if (number === undefined) job.publisher.log.info("Nothing to do: the push changes no Talos file");
-  else await answerUnrelated({ number, headSha }, unaffected, overview, job);
+  else await answerUnrelated({ number, headSha, isPush }, unaffected, overview, job);
   writeDiffOutputs([], job.publisher);
   return { kind: "answered" };
 }
@@ -109,7 +113,7 @@ function openSides(
 
 /** Reports in check runs that nothing changes for Talos. Overwrites earlier plan comments, but posts no new one. */
 async function answerUnrelated(
-  commits: Pick<PullRequestCommits, "number" | "headSha">,
+  commits: Pick<PullRequestCommits, "number" | "headSha"> & Pick<ChangedCommits, "isPush">,
   unaffected: Unaffected,
   overview: Overview,
   job: Job,
@@ -141,7 +145,8 @@ async function answerUnrelated(
     title,
     summary,
   } as const;
-  if (inputs.check) await publisher.post((github, abortable) => recordCheckRuns(github, checks, abortable));
+  if (inputs.check && !commits.isPush)
+    await publisher.post((github, abortable) => recordCheckRuns(github, checks, abortable));
 
   await writeSummary(summary);
   publisher.conclude([]);
