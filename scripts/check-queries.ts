@@ -3,6 +3,8 @@
 import { globSync } from "node:fs";
 import { recordCheckRuns } from "../src/adapters/github/check-run.ts";
 import { isOriginalComment } from "../src/adapters/github/comments.ts";
+import { readDefaultHead } from "../src/adapters/github/commits.ts";
+import { addPaths } from "../src/adapters/github/open-pulls.ts";
 import { readIdentity } from "../src/adapters/github/own-comments.ts";
 import { queryFile } from "../src/adapters/github/query-repository.ts";
 import { readBlob } from "../src/adapters/github/read-blobs.ts";
@@ -27,6 +29,8 @@ const senders: readonly Sender[] = [
   (github) => recordCheckRuns(github, checks, options),
   (github) => isOriginalComment(github, { nodeId: "IC_1" }, options),
   (github) => readIdentity(github, options),
+  (github) => readDefaultHead(github, options),
+  (github) => addPaths(github, [{ number: 1, headSha: sha, fork: false }], options),
   (github) => queryFile(github, "HEAD:settings.yaml", options),
   (github) => readFingerprints(github, [sha], [".", file.path], options),
   (github) => readBlob(github, file, tree, options),

@@ -21,7 +21,7 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode> & Explanat
   argument_surplus: ["The command has too many arguments.", "Put other text on its own line."],
   bug: ["talos-chatops has a bug.", "Check the nodes with `status`, and open an issue."],
   branch_outdated: [
-    "The pull request is missing config changes from the default branch, so the command could undo them.",
+    "The pull request is missing config changes from the default branch, so its plan doesn't show what a merge would do, and a command could undo them.",
     "Update the branch, read the new plan and repeat the command.",
   ],
   canary_failed: [

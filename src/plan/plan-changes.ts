@@ -144,7 +144,7 @@ async function compareOffline(planning: Planning, base: RepositoryFiles): Promis
   const { request, head, reads } = planning;
   const comparison: Partial<BaseComparison> & Pick<Comparison, "notes"> = hasConfigs(request.cluster)
     ? await compareConfigs(planning, base)
-    : { notes: await compareVersions(request.cluster, { head: head.context.files, base }, head.context.signal) };
+    : { notes: await compareVersions(request, { head: head.context.files, base }, head.context.signal) };
   const { compared = [], notes, uncompared = 0, placeholders } = comparison;
 
   const coverage = { ...coverageOf(compared, reads), isPartial: uncompared > 0, placeholders };

@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { commentEvent, pullRequestEvent, pushEvent, workflowRunEvent } from "../../simulators/github/event-payloads.ts";
 import { openPull, settings, startActionScene } from "../support/action-scene.ts";
+import { exampleFiles } from "../support/example-files.ts";
 
 const commands = readFileSync("examples/workflows/chatops.yaml", "utf8");
 const app = { path: "kubernetes/apps/web/helmrelease.yaml", change: () => "tag: 1.0.1\n" };
@@ -100,6 +101,20 @@ describe.concurrent("with live diffs", () => {
     await runs.pull();
 
     expect(conclusions()).toEqual(["success", "failure", "failure"]);
+  });
+
+  it("an older live plan doesn't pass a branch that is behind, but the plan after an update does", async () => {
+    const { runs, world, repository, issue, checks } = await startBranch();
+    const comment = { "talos/nodes/talos-m01.yaml.j2": `${exampleFiles["talos/nodes/talos-m01.yaml.j2"]}# A note\n` };
+    await runs.live();
+    world.push(repository, "main", comment);
+
+    await runs.pull();
+    expect(checks().at(-1)?.conclusion).toBe("action_required");
+
+    world.push(repository, "change", comment);
+    await runs.live();
+    expect(checks().at(-1)).toMatchObject({ conclusion: "success", headSha: issue.pull?.headSha });
   });
 
   it("a commit in the merge queue passes, because it can't get a live plan", async () => {

@@ -61,13 +61,14 @@ describe.concurrent("action settings and inputs", () => {
     expect(issue.comments[0]?.body).toContain("password: <secret>");
   });
 
-  it("plans a pull request that changes the settings with the old ones, and says so", async () => {
+  it("plans a pull request that breaks the settings with the old ones, and fails its check", async () => {
     const scene = await startActionScene();
     const issue = openPull(scene, { path: settings, change: () => "clusters: { stolen: {} }\n" });
     const run = await scene.run(pullRequestEvent(scene.from, { issue, action: "opened" }));
     const { plans } = JSON.parse(run.outputs["result"] ?? "");
     expect(plans).toMatchObject([{ cluster: "main", notes: [{ code: "settings_changed" }] }]);
     expect(issue.comments[0]?.body).toContain(escapeMarkdown(plans[0].notes[0].message));
+    expect([...scene.repository.checkRuns.values()]).toMatchObject([{ conclusion: "failure" }]);
   });
 
   it("shows a Job that only the pull request's settings name", async () => {

@@ -1,7 +1,8 @@
 /** Answers GraphQL queries about one repository. They can combine the fields below in any order. */
 import { nodeId } from "../present.ts";
+import { presentChanges } from "../present-commit.ts";
 import { type Call, findRepository, isGranted } from "../route.ts";
-import type { Comment, Repository, User } from "../state.ts";
+import type { Comment, Issue, Repository, User } from "../state.ts";
 
 interface Field {
   /** Matches the field with its selection. The first group is its name in the answer. */
@@ -41,6 +42,12 @@ const fields: readonly Field[] = [
     needs: "pull_requests=read",
     resolve: ({ issues }, [number], viewer) => presentComments(issues.get(Number(number))?.comments ?? [], viewer),
   },
+  {
+    pattern:
+      /(\w+): pullRequest\(number: (\d+)\) \{ files\(first: 100\) \{ totalCount nodes \{ path changeType \} \} \}/g,
+    needs: "pull_requests=read",
+    resolve: (repository, [number]) => presentFiles(repository, repository.issues.get(Number(number))),
+  },
 ];
 
 const frame =
@@ -77,6 +84,18 @@ function forbidden(field: string): object {
 function presentComments(all: readonly Comment[], viewer: User) {
   const nodes = all.slice(0, 100).map(({ user }) => ({ viewerDidAuthor: user.id === viewer.id }));
   return { comments: { totalCount: all.length, nodes } };
+}
+
+function presentFiles(repository: Repository, issue: Issue | undefined) {
+  if (issue?.pull === undefined) return null;
+
+  const { baseRef, headSha } = issue.pull;
+  const base = repository.objects.history(repository.branches.get(baseRef) ?? "");
+  const parted = repository.objects.history(headSha).find((sha) => base.includes(sha)) ?? "";
+  const all = presentChanges({ apiUrl: "", repository }, parted, headSha).map(({ filename: path, status }) => {
+    return { path, changeType: status === "removed" ? "DELETED" : status.toUpperCase() };
+  });
+  return { files: { totalCount: all.length, nodes: all.slice(0, 100) } };
 }
 
 /** Resolves `<commit>:<path>`, where `HEAD` is the default branch. */

@@ -48,9 +48,8 @@ export async function findMissingChanges(commits: Commits, cluster: Cluster, rep
   const base = await readMergeBase(github, { base: settingsSha, head: sha }, { signal });
   if (base === settingsSha) return [];
 
-  const { listDifferences } = await compareWithDefaultBranch(cluster, settingsSha, repository);
-  const [changedOnDefaultBranch, differentInPull] = await Promise.all([listDifferences(base), listDifferences(sha)]);
-  return changedOnDefaultBranch.filter((path) => differentInPull.includes(path));
+  const { listMissing } = await compareWithDefaultBranch(cluster, settingsSha, repository, { sha });
+  return listMissing({ base, sha });
 }
 
 /** Lists the cluster's files that differ between a commit and the default branch. */
@@ -61,33 +60,49 @@ export async function findChangedFiles({ sha, settingsSha }: Commits, cluster: C
   return listDifferences(sha);
 }
 
+export type DefaultBranchComparison = Awaited<ReturnType<typeof compareWithDefaultBranch>>;
+
 /**
- * Returns the files and folders that a cluster's configs come from, and a function that lists the cluster's files that
- * a commit doesn't share with the default branch.
+ * Finds the files and folders that a cluster's configs come from, and compares commits with the default branch there.
+ *
+ * @param second another commit whose configs count, such as a branch whose configs read another file
  */
-export async function compareWithDefaultBranch(cluster: Cluster, settingsSha: string, repository: JobRepository) {
-  const { github, settingsPath, signal } = repository;
-  const { watched, read } = await findSources(cluster, settingsSha, repository);
-  const paths = [...watched, ...read.filter((file) => !isWatched(file, watched))];
+export async function compareWithDefaultBranch(
+  cluster: Cluster,
+  settingsSha: string,
+  repository: JobRepository,
+  second?: { readonly sha: string; readonly cluster?: Cluster },
+) {
+  const { github, filesAt, settingsPath, signal } = repository;
+  const read = new Set(await listReadFiles(cluster, settingsSha, repository));
+  for (const file of second ? await listReadFiles(second.cluster ?? cluster, second.sha, repository) : [])
+    read.add(file);
+
+  // A template in the root makes every file watched, including the apps. What both commits read is enough there.
+  const folders = await watchedPaths(cluster, filesAt(settingsSha), settingsPath);
+  const watched = second ? folders.filter((path) => path !== ".") : folders;
+  const paths = [...watched, ...[...read].filter((file) => !isWatched(file, watched))];
   const idsAt = (commit: string) => listFileIds(github, commit, paths, { signal });
-  const defaultBranchIds = await idsAt(settingsSha);
 
   // Unless a template reads them, ignore Markdown files and the settings, which always come from the default branch.
-  const isConfig = (path: string) => read.includes(path) || (path !== settingsPath && !path.endsWith(".md"));
-  const listDifferences = async (commit: string) => {
-    const ids = await idsAt(commit);
-    const files = [...new Set([...ids.keys(), ...defaultBranchIds.keys()])];
-    return files.filter(isConfig).filter((path) => ids.get(path) !== defaultBranchIds.get(path));
+  const isConfig = (path: string) =>
+    read.has(path) || (isWatched(path, watched) && path !== settingsPath && !path.endsWith(".md"));
+  const listDifferences = async (commit: string, other = settingsSha) => {
+    const [ids, otherIds] = await Promise.all([idsAt(commit), idsAt(other)]);
+    const files = [...new Set([...ids.keys(), ...otherIds.keys()])];
+    return files.filter(isConfig).filter((path) => ids.get(path) !== otherIds.get(path));
   };
-  return { paths, listDifferences };
+  const listMissing = async ({ base, sha }: Readonly<Record<"base" | "sha", string>>) => {
+    const [changedOnDefaultBranch, differentInPull] = await Promise.all([listDifferences(base), listDifferences(sha)]);
+    return changedOnDefaultBranch.filter((path) => differentInPull.includes(path));
+  };
+  return { paths, isConfig, listDifferences, listMissing };
 }
 
 /**
- * Lists the paths that a cluster's configs come from.
- *
- * Templates can read files outside the watched folders, so the configs are rendered to record which files they read.
+ * Renders a commit's configs, and lists the files that they read. Templates can read files outside the watched folders.
  */
-async function findSources(cluster: Cluster, sha: string, { filesAt, settingsPath, signal }: JobRepository) {
+async function listReadFiles(cluster: Cluster, sha: string, { filesAt, signal }: JobRepository) {
   const readFiles = new Map<string, string | undefined>();
   const files = recordReads(filesAt(sha), readFiles);
 
@@ -99,5 +114,5 @@ async function findSources(cluster: Cluster, sha: string, { filesAt, settingsPat
     // A broken default branch must not block the pull request that fixes it.
     if (!isAboutFiles(error)) throw error;
   }
-  return { watched: await watchedPaths(cluster, files, settingsPath), read: [...readFiles.keys()] };
+  return [...readFiles.keys()];
 }

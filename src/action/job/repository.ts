@@ -10,7 +10,13 @@ import { chooseClusters } from "../../desired/cluster/choose-cluster.ts";
 import type { Cluster, Settings } from "../../desired/cluster/cluster.ts";
 import { defaultSettingsPath } from "../../desired/cluster/cluster.ts";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
+import { clusterAt } from "../../desired/layouts/discover-nodes.ts";
 import { readSettings } from "../../desired/settings/read-settings.ts";
+import {
+  findChangedSources,
+  readSettingsChange,
+  type SettingsChange,
+} from "../../desired/settings/read-settings-change.ts";
 import { once } from "../../shared/memoize.ts";
 import type { Inputs } from "./inputs.ts";
 import { reportOverrun } from "./open-diff.ts";
@@ -48,14 +54,21 @@ export interface JobRepository extends RepositoryAccess {
   /** @param nodesAt the commit whose files define the nodes that the settings don't list */
   settingsAt(sha: string, nodesAt?: string): Promise<Settings>;
   /** Selects clusters and files for read-only work, which may use the input `root`. Operations always use a commit. */
-  select(target: Target, selectors: readonly string[], options?: { readonly mayDetect: boolean }): Promise<Selection>;
+  select(target: Target, selectors: readonly string[], options?: SelectOptions): Promise<Selection>;
+}
+
+interface SelectOptions {
+  /** Detects the clusters if there are no settings. */
+  readonly mayDetect?: boolean;
+  /** Also reads what the commit changes in the settings, for a diff. */
+  readonly readsSettingsChange?: boolean;
 }
 
 /** The commits that a plan reads. They are pinned once. */
 export interface Target {
   /** The commit with the desired config. */
   readonly sha: string;
-  /** The head of the default branch. Settings never come from a pull request. */
+  /** The head of the default branch. Only its settings decide what is contacted, and which secrets are read. */
   readonly settingsSha: string;
   readonly pullRequest?: number;
   /** The pull request's base branch, if it isn't the default branch. */
@@ -86,6 +99,8 @@ export interface Selection {
   readonly isDetected?: boolean;
   /** The clusters detected at the base commit, keyed by their names in `clusters`. Set only without settings. */
   readonly baseClusters?: ReadonlyMap<string, Cluster>;
+  /** What the commit's branch changes in the settings. It has no effect on `clusters`. */
+  readonly settingsChange?: SettingsChange;
 }
 
 /** Gives access to the repository's files and settings. Each commit is opened once. */
@@ -97,6 +112,12 @@ export function openJobRepository(
   const opened = new Map<string, RepositoryFiles>();
 
   const filesAt = (sha: string) => once(opened, sha, () => openRepositoryFiles(github, sha));
+
+  // A branch's settings choose the files to render, so they never get the workspace, which may hold secrets.
+  const readChange = ({ sha, settingsSha, readBase }: Target) => {
+    const openBase = async () => filesAt((await readBase()) ?? sha);
+    return readSettingsChange({ head: filesAt(sha), defaultBranch: filesAt(settingsSha), openBase }, { path, signal });
+  };
 
   return {
     ...access,
@@ -123,11 +144,27 @@ export function openJobRepository(
         return { ...selection, clusters: pairs.map((pair) => pair.cluster), baseClusters };
       }
 
-      const settings = await readSettings(addsSettings ? files : settingsFiles, { path, nodesFrom: files, signal });
+      const hasOwnSettings = options?.readsSettingsChange && !lacksSettings && target.sha !== target.settingsSha;
+      const settingsChange = hasOwnSettings ? await readChange(target) : undefined;
+      const settings = settingsChange
+        ? await readBesideChange(settingsChange, { settingsFiles, files }, { path, signal })
+        : await readSettings(addsSettings ? files : settingsFiles, { path, nodesFrom: files, signal });
       const clusters = chooseClusters(settings, { name: cluster, selectors });
-      return { ...selection, clusters, hasOthers: settings.clusters.length > 1 };
+      return { ...selection, clusters, settingsChange, hasOthers: settings.clusters.length > 1 };
     },
   };
+}
+
+/** Reads the default branch's settings. They can't discover nodes in a cluster whose files the branch has moved. */
+async function readBesideChange(
+  change: SettingsChange,
+  { settingsFiles, files }: Readonly<Record<"settingsFiles" | "files", RepositoryFiles>>,
+  options: { readonly path: string; readonly signal: AbortSignal },
+): Promise<Settings> {
+  const settings = await readSettings(settingsFiles, options);
+  const withNodes = (cluster: Cluster) =>
+    findChangedSources(change, cluster.name) ? cluster : clusterAt(cluster, files, options);
+  return { ...settings, clusters: await Promise.all(settings.clusters.map(withNodes)) };
 }
 
 export type PullRequestCommits = Pick<PullRequest, "number" | "headSha" | "baseSha" | "otherBase" | "fork">;

@@ -1,7 +1,7 @@
 /** Compares one cluster with its nodes if the run can reach them, otherwise with the base commit. */
 
 import type { Cluster } from "../../desired/cluster/cluster.ts";
-import { listJobFiles } from "../../desired/settings/list-job-files.ts";
+import { clusterNamed, findChangedSources } from "../../desired/settings/read-settings-change.ts";
 import { withSecretScope } from "../../diff/redaction/secret-scope.ts";
 import { openFactory, openPlanAccess } from "../../open-cluster.ts";
 import { planChanges } from "../../plan/plan-changes.ts";
@@ -30,25 +30,30 @@ export async function selectDefaultBranch(sha: string, repository: JobRepository
 /**
  * Computes a cluster's diff. It is live only with a trusted commit, reviewed settings and a talosconfig.
  *
+ * If a branch's settings render the configs differently, both commits are rendered offline with their own settings.
+ * A live plan would lack that change. An offline plan gets no ports that reach anything, and no receipt.
+ *
  * @throws UserError if there is no plan. Problems with single nodes are part of the plan.
  */
 export async function diffCluster(
-  { cluster, files, selectors, target, isDetected, baseClusters, seeksDrift, changedPaths, onStarted }: DiffRequest,
-  { filesAt, limit, settingsPath, signal }: JobRepository,
+  { cluster, files, selectors, target, seeksDrift, changedPaths, onStarted, ...selection }: DiffRequest,
+  { filesAt, limit, signal }: JobRepository,
   connector: Connector,
   log: RunLog,
 ): Promise<PlanResult> {
+  const { isDetected, baseClusters, settingsChange } = selection;
   const { sha, settingsSha, trusted } = target;
   log.info(`Planning ${cluster.name} at ${files.revision.slice(0, 12)}, with settings from ${settingsSha.slice(0, 7)}`);
 
-  const isLive = trusted && !isDetected && connector.hasTalosconfig;
+  const changedSources = findChangedSources(settingsChange, cluster.name);
+  const isLive = trusted && !isDetected && !changedSources && connector.hasTalosconfig;
   const onProgress = ({ step, node, total }: PlanProgress) => {
     if (!isLive || step === "read") onStarted();
     log.info(`${step} ${node} (of ${total})`);
   };
 
-  const changesSettings = changedPaths.includes(settingsPath);
-  const proposedJobs = changesSettings ? await listJobFiles(files, settingsPath, cluster.name, { signal }) : [];
+  const proposed = settingsChange?.kind === "edited" ? clusterNamed(cluster.name, settingsChange.head) : undefined;
+  const proposedJobs = proposed?.jobs?.map(({ file }) => file);
   const request = { cluster, files, selectors, proposedJobs, command: `diff ${selectors.join(" ")}` };
   // Earlier workflow steps may have rendered secrets into the workspace (the input `root`).
   const mayBeRendered = files.revision === "working-tree";
@@ -75,6 +80,12 @@ export async function diffCluster(
   // Without a base commit, only a live diff would be possible.
   const base = await target.readBase();
   if (base === undefined) throw talosconfigMissing(cluster);
+
+  if (changedSources) {
+    log.info("Changed settings: comparing with the base commit, without access to secrets or nodes");
+    const sides = { cluster: changedSources.head, baseCluster: changedSources.base };
+    return planChanges({ ...request, ...sides, files: filesAt(sha), base: filesAt(base) }, ports, { signal });
+  }
 
   const missing = isDetected ? "No settings" : "No talosconfig";
   log.info(`${trusted ? missing : "From a fork"}: comparing with the base commit, without access to secrets or nodes`);

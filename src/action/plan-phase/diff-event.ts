@@ -1,6 +1,12 @@
 /** Posts a diff for each cluster: on a push, a pull request, a schedule, or for `/talos diff`. */
 
-import { listChangedFiles, readDefaultBranch, readKeptCommit, readMergeBase } from "../../adapters/github/commits.ts";
+import {
+  listChangedFiles,
+  readDefaultBranch,
+  readDefaultHead,
+  readKeptCommit,
+  readMergeBase,
+} from "../../adapters/github/commits.ts";
 import { listBranchPulls } from "../../adapters/github/pull-request.ts";
 import { removeStickyComment } from "../../adapters/github/sticky-comment.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
@@ -10,9 +16,7 @@ import type { PlanResult } from "../../plan/plan-changes.ts";
 import { aboutCluster, completeHints, inComment } from "../../report/complete-hint.ts";
 import { differs } from "../../report/plan/plan-facts.ts";
 import type { ReviewContext } from "../../report/plan/render-comment.ts";
-import { ignoreUserError, type Problem, UserError } from "../../shared/errors.ts";
-import { movedFileHint } from "../../shared/init-hints.ts";
-import { findMissingChanges } from "../command/refuse-outdated.ts";
+import { ignoreUserError, UserError } from "../../shared/errors.ts";
 import { driftCheckName, planCheckName, planCommentKey } from "../job/diff-names.ts";
 import type { Job } from "../job/open-job.ts";
 import { writeSummary } from "../job/outputs.ts";
@@ -20,10 +24,13 @@ import type { JobRepository, PullRequestCommits, Selection, Target } from "../jo
 import { pullRequestTarget } from "../job/repository.ts";
 import type { RunLog } from "../job/run-log.ts";
 import { announceExpiry } from "./announce-expiry.ts";
+import { blockOutdatedChecks } from "./block-outdated-checks.ts";
 import type { CommandResult } from "./command-result.ts";
+import { judgeBranch, outdatedCheck } from "./compare-branch.ts";
 import { diffCluster } from "./diff-cluster.ts";
 import type { ForecastRequest } from "./forecast-sync.ts";
 import { limitDiff } from "./limit-diff.ts";
+import { noteSettingsChange } from "./note-settings-change.ts";
 import type { ClusterDiff } from "./present-diff.ts";
 import { presentDiff, presentFailure } from "./present-diff.ts";
 import type { DiffPlaces, Publication } from "./publish-diff.ts";
@@ -71,8 +78,10 @@ const hasPlannedSync = ({ publisher }: Job) => publisher.planned.length > 0;
 
 async function showDiffs(task: DiffTask, job: Job): Promise<void> {
   const { inputs, publisher, repository } = job;
+  if (task.kind === "commit" && task.onDefaultBranch) await blockChecksBehind(task, job);
+
   const screening = await screenTask(task, job);
-  if (screening.kind === "answered") return;
+  if (screening.kind === "answered") return publisher.conclude([]);
 
   const target = await pinCommits(task, repository, screening.defaultSha);
   const isScheduled = task.kind === "commit" && task.trigger === "schedule";
@@ -91,7 +100,7 @@ async function showDiffs(task: DiffTask, job: Job): Promise<void> {
   let diffs: readonly ClusterDiff[];
   try {
     const mayDetect = task.kind === "pull-request" || isOfflinePush(task, job);
-    const selection = await repository.select(target, inputs.selectors, { mayDetect });
+    const selection = await repository.select(target, inputs.selectors, { mayDetect, readsSettingsChange: !isDrift });
     if (isDrift) for (const cluster of selection.clusters) await announceExpiry(cluster, job);
     diffs = await diffClusters(selection, optionsFor, job);
     // The comment without a cluster's name only exists if an earlier run couldn't plan any cluster.
@@ -99,7 +108,7 @@ async function showDiffs(task: DiffTask, job: Job): Promise<void> {
     if (oldFailure) await publisher.post((github, abortable) => removeStickyComment(github, oldFailure, abortable));
   } catch (error) {
     repository.signal.throwIfAborted();
-    const failure = async () => presentFailure(await explainFailure(error, target, job), publisher);
+    const failure = async () => presentFailure(error, publisher);
     diffs = [await publishDiff(failure, optionsFor(), repository, publisher)];
   }
 
@@ -107,6 +116,13 @@ async function showDiffs(task: DiffTask, job: Job): Promise<void> {
   writeDiffOutputs(diffs, publisher);
   // A failed plan job would skip the syncs that have passed their own gates.
   if (!hasPlannedSync(job)) publisher.conclude(diffs.flatMap(({ failure }) => failure ?? []));
+}
+
+/** Blocks the checks that this head of the default branch outdates. */
+async function blockChecksBehind({ before, sha }: CommitTask, job: Job): Promise<void> {
+  const { github, signal } = job.repository;
+  const kept = before && (await readKeptCommit(github, { before, after: sha }, { signal }));
+  await blockOutdatedChecks({ before: kept, sha }, job);
 }
 
 function isOfflinePush(task: DiffTask, { connector }: Job): boolean {
@@ -239,10 +255,7 @@ export async function diffForComment(cluster: Cluster, selection: Selection, job
 async function openDiffs(selection: Selection, job: Job) {
   const { connector, inputs, publisher, repository } = job;
   const changedPaths = await listChanges(selection, repository, publisher.log);
-  const notes = selection.isDetected
-    ? noteDetectedSettings(selection, repository, publisher.log)
-    : noteChangedSettings(changedPaths, repository, publisher.log);
-  const changesSettings = changedPaths.includes(repository.settingsPath);
+  const notes = selection.isDetected ? noteDetectedSettings(selection, repository, publisher.log) : [];
 
   return async (cluster: Cluster, purpose: Purpose, onStarted: () => void): Promise<ClusterDiff> => {
     try {
@@ -250,21 +263,21 @@ async function openDiffs(selection: Selection, job: Job) {
       const result = await diffCluster(request, repository, connector, publisher.log);
       const baseNotes = publisher.redactor.data(noteOtherBase(selection.target.otherBase, result.safe.mode));
       const forcePushNotes = noteForcePush(selection.target, result, publisher.log);
+      const settingsNotes = publisher.redactor.data(
+        noteSettingsChange(selection.settingsChange, cluster.name, repository.settingsPath),
+      );
+      const { isBehind, outdated } = await judgeBranch(request, job);
       const planWithNotes = {
         ...result.safe,
-        nodes: result.safe.nodes.map((node) =>
-          changesSettings && node.kind === "invalid" && suggestsMove(node)
-            ? { ...node, hint: publisher.redactor.text(localDiffHint(repository)) }
-            : node,
-        ),
-        notes: [...baseNotes, ...forcePushNotes, ...result.safe.notes, ...notes],
+        notes: [...outdated, ...baseNotes, ...forcePushNotes, ...result.safe.notes, ...notes, ...settingsNotes],
       };
       const safe = completeHints(planWithNotes, aboutCluster(cluster), inComment);
 
       const isPlanComment = purpose === "plan-comment";
-      const review = isPlanComment ? await prepareReview(result, request, job) : {};
+      const review = isPlanComment ? await prepareReview(result, { ...request, isBehind }, job) : {};
       const presented = presentDiff({ ...result, safe, review }, inputs, publisher);
-      const renderedDiff = await requireLivePlan(presented, request, job);
+      const check = outdated.length > 0 ? { ...presented.check, ...outdatedCheck } : presented.check;
+      const renderedDiff = await requireLivePlan({ ...presented, check }, request, job);
       const mergeApprovesPlan = cluster.onMerge === "sync" && !isBranchApproval(cluster);
       if (!mergeApprovesPlan || !isPlanComment) return renderedDiff;
 
@@ -274,7 +287,7 @@ async function openDiffs(selection: Selection, job: Job) {
       return addReceipt(renderedDiff, selection.target, jobs, review.forecast?.writeIds);
     } catch (error) {
       repository.signal.throwIfAborted();
-      const failure = presentFailure(await explainFailure(error, selection.target, job), publisher, cluster.name);
+      const failure = presentFailure(error, publisher, cluster.name);
       return connector.hasTalosconfig && selection.target.trusted ? asLivePlan(failure) : failure;
     }
   };
@@ -304,20 +317,26 @@ async function diffClusters(selection: Selection, optionsFor: (cluster: string) 
       await followUp(cluster, isWholeDefaultBranch && published.drift === "clean", job);
     }
   }
+
+  // A push to the default branch may have looked for outdated checks before these were posted.
+  if (target.trusted && target.sha !== target.settingsSha && job.inputs.check) {
+    const sha = await publisher.post(readDefaultHead);
+    if (sha) await blockOutdatedChecks({ before: target.settingsSha, sha }, job);
+  }
   return diffs;
 }
 
 const selectsAllNodes = (selectors: readonly string[]) => selectors.every((selector) => selector === "all");
 
-async function prepareReview(diff: PlanResult, request: ForecastRequest, job: Job): Promise<ReviewContext> {
-  const { cluster, selectors, target } = request;
-  if (diff.safe.mode === "offline" || !selectsAllNodes(selectors) || !diff.safe.nodes.some(differs)) return {};
+async function prepareReview(
+  diff: PlanResult,
+  { isBehind, ...request }: ForecastRequest & { readonly isBehind: boolean },
+  job: Job,
+): Promise<ReviewContext> {
+  if (diff.safe.mode === "offline" || !selectsAllNodes(request.selectors) || !diff.safe.nodes.some(differs)) return {};
 
-  const [forecast, missing] = await Promise.all([
-    import("./forecast-sync.ts").then(({ forecastSync }) => forecastSync(diff, request, job)),
-    findMissingChanges(target, cluster, job.repository),
-  ]);
-  return { forecast, isBehind: missing.length > 0 };
+  const { forecastSync } = await import("./forecast-sync.ts");
+  return { forecast: await forecastSync(diff, request, job), isBehind };
 }
 
 function noteForcePush({ isForcePush }: Target, { safe }: PlanResult, { redactor }: RunLog) {
@@ -353,40 +372,6 @@ async function listChanges(
     log.info(`Cannot check which files changed: ${error.message}`);
     return [];
   }
-}
-
-function noteChangedSettings(changedPaths: readonly string[], { settingsPath }: JobRepository, log: RunLog) {
-  if (!changedPaths.includes(settingsPath)) return [];
-
-  const message = describeChangedSettings(settingsPath);
-  return [{ code: "settings_changed", severity: "info", message: log.redactor.text(message) } as const];
-}
-
-function describeChangedSettings(settingsPath: string): string {
-  return `This pull request changes ${settingsPath}. Until it is merged, plans use the default branch's settings.`;
-}
-
-const suggestsMove = ({ hint }: Problem) => hint?.includes(movedFileHint) === true;
-
-function localDiffHint({ settingsPath }: JobRepository): string {
-  return `${describeChangedSettings(settingsPath)} To use the new settings, run \`talos-chatops diff\` in a checkout of this branch.`;
-}
-
-/**
- * Replaces the hint about a missing file if the pull request changes the settings. Returns any other error as it is.
- *
- * For example, a migration deletes talconfig.yaml and updates the settings, so running `init` would change nothing.
- */
-async function explainFailure(error: unknown, target: Target, { publisher, repository }: Job): Promise<unknown> {
-  if (!(error instanceof UserError) || !suggestsMove(error)) return error;
-
-  const { filesAt, settingsPath, signal } = repository;
-  // If the default branch has no settings, the plan has already used those of the pull request.
-  const oldSettings = await filesAt(target.settingsSha).read(settingsPath, { signal }).catch(ignoreUserError);
-  const changedPaths = await listChanges({ target, isDetected: oldSettings === undefined }, repository, publisher.log);
-  if (!changedPaths.includes(settingsPath)) return error;
-
-  return new UserError(error.message, { code: error.code, location: error.location, hint: localDiffHint(repository) });
 }
 
 function summaryOf(diffs: readonly ClusterDiff[]): string {

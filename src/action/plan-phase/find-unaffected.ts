@@ -55,6 +55,8 @@ interface Build {
 export interface Unaffected {
   /** The names of the clusters. Empty if the settings are invalid. */
   readonly names: readonly string[];
+  /** The clusters that were built. */
+  readonly clusters: readonly Cluster[];
   /** False if no cluster could be built, in which case the changes only appear to be unrelated. */
   readonly isProven: boolean;
 }
@@ -97,10 +99,11 @@ export async function findUnaffected(
     const variables = [...(build.placeholders ?? []), ...unevaluated.variables];
     if (await hasTalosFile({ ...unevaluated, used: accessed.files, variables })) return undefined;
 
-    const names = build.clusters.map(({ name }) => name);
-    if (names.length > 0) return { names, isProven: true };
+    const { clusters } = build;
+    const names = clusters.map(({ name }) => name);
+    if (names.length > 0) return { names, clusters, isProven: true };
     // No cluster was built: either the settings are invalid, or there are none and no layout was detected.
-    return { names: hasSettings ? [] : [unknownLayoutName], isProven: false };
+    return { names: hasSettings ? [] : [unknownLayoutName], clusters, isProven: false };
   } catch (error) {
     if (error instanceof UserError) return undefined;
     throw error;

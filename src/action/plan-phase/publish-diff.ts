@@ -79,13 +79,16 @@ export async function publishDiff(
 
     const { check } = places;
     const isLive = diff.check.externalId === livePlanId;
-    const isWaiting = diff.check.conclusion === "action_required";
-    if (!check || !(isLive || isWaiting)) return diff;
+    const needsAction = diff.check.conclusion === "action_required";
+    const isWaiting = needsAction && !isLive;
+    if (!check) return diff;
 
-    const hasLivePlan = await publisher.post(() => settleWaitingChecks(github, check, { signal }));
+    const hasLivePlan =
+      (isLive || isWaiting) && (await publisher.post(() => settleWaitingChecks(github, check, { signal })));
     // A run with a read-only token ignores failed posts, and only its job can then keep the commit from passing.
-    const isUnguarded = isWaiting && !hasLivePlan && (await checkRun) === undefined;
-    return isUnguarded ? { ...diff, failure: `${diff.check.title}, and then re-run this job` } : diff;
+    if (diff.failure !== undefined || (await checkRun) !== undefined) return diff;
+    if (isWaiting) return hasLivePlan ? diff : { ...diff, failure: `${diff.check.title}, and then re-run this job` };
+    return needsAction || diff.check.conclusion === "failure" ? { ...diff, failure: diff.check.title } : diff;
   } catch (error) {
     await finishCheck(failedCheck).catch(() => undefined);
     throw error;

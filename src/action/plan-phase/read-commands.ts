@@ -127,7 +127,8 @@ export async function reportHistory(
  * A read-only command can span clusters. The requester needs permission in each of them.
  */
 export async function selectAuthorized(command: Command, context: CommandContext): Promise<Selection> {
-  const selection = await context.repository.select(await context.target(), nodesOf(command));
+  const options = { readsSettingsChange: command.name === "diff" };
+  const selection = await context.repository.select(await context.target(), nodesOf(command), options);
   const wanted = command.cluster ?? context.event.cluster;
   const clusters = selection.clusters.filter(({ name }) => wanted === undefined || name === wanted);
   if (clusters.length === 0) {

@@ -3,6 +3,7 @@
 import { listOwnComments } from "../../adapters/github/own-comments.ts";
 import { publishStickyComment } from "../../adapters/github/sticky-comment.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
+import { findChangedSources } from "../../desired/settings/read-settings-change.ts";
 import type { SafePlan } from "../../diff/redaction/redacted.ts";
 import { planCommentKey } from "../job/diff-names.ts";
 import type { Job } from "../job/open-job.ts";
@@ -14,7 +15,7 @@ import { diffForComment } from "./diff-event.ts";
  * Compares the pull request with the nodes again, and replaces its plan comment.
  *
  * The check run stays, because its receipt says what a merge approves, and an operation must not renew that.
- * @returns the new plan, or undefined if the pull request has no plan comment or planning has failed
+ * @returns the new plan, or undefined if the pull request has no live plan or planning has failed
  * @throws UserError if GitHub can't be reached
  */
 export async function refreshPlan(cluster: Cluster, target: Target, job: Job): Promise<SafePlan | undefined> {
@@ -25,7 +26,10 @@ export async function refreshPlan(cluster: Cluster, target: Target, job: Job): P
   const earlier = await listOwnComments(github, place, { signal });
   if (earlier.length === 0) return undefined;
 
-  const selection = await select(target, [`${cluster.name}/all`]);
+  const selection = await select(target, [`${cluster.name}/all`], { readsSettingsChange: true });
+  // Such a comment compares two commits, so a command can't outdate it.
+  if (findChangedSources(selection.settingsChange, cluster.name)) return undefined;
+
   const diff = await diffForComment(cluster, { ...selection, selectors: ["all"] }, job);
   if (diff.kind !== "planned" || !diff.showsDetails) return undefined;
 

@@ -11,6 +11,7 @@ import { copyCheckResult, readCheckRuns } from "../../adapters/github/check-run.
 import type { GitHub, GitHubCallOptions } from "../../adapters/github/connect-github.ts";
 import { readWorkflows } from "../../adapters/github/read-workflow.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
+import { findChangedSources } from "../../desired/settings/read-settings-change.ts";
 import { ignoreUserError } from "../../shared/errors.ts";
 import { planCheckName } from "../job/diff-names.ts";
 import type { Job } from "../job/open-job.ts";
@@ -19,7 +20,7 @@ import type { ClusterDiff } from "./present-diff.ts";
 
 type DiffRequest = Selection & { readonly cluster: Cluster };
 
-/** The external ID of a finished check run that shows a live plan, or why planning with the nodes has failed. */
+/** The external ID of a finished check run that shows a live plan, or why the commit can't have one. */
 export const livePlanId = "live-plan";
 
 const missingTitle = "The live plan is missing. Comment /talos diff to get it";
@@ -53,7 +54,8 @@ export async function requireLivePlan(
   if (mode === "live" && hasAnswer) return asLivePlan(diff);
 
   const { check } = diff;
-  if (check.conclusion === "failure" || !mayGetLivePlan(request)) return diff;
+  const isBlocked = check.conclusion === "failure" || check.conclusion === "action_required";
+  if (isBlocked || !mayGetLivePlan(request)) return diff;
 
   const isDue =
     mode === "live" ? !(await hasPassedBefore(request, repository)) : await isLivePlanDue(diff, request, repository);
@@ -68,9 +70,10 @@ export function asLivePlan(diff: ClusterDiff): ClusterDiff {
   return { ...diff, check: { ...diff.check, externalId: livePlanId } };
 }
 
-/** Only a pull request from one of our branches gets a live plan, once the default branch has settings. */
-function mayGetLivePlan({ target, isDetected }: DiffRequest): boolean {
-  return target.trusted && !isDetected && !target.isQueued && target.sha !== target.settingsSha;
+/** Only a pull request from one of our branches gets a live plan, and only with the default branch's settings. */
+function mayGetLivePlan({ cluster, target, isDetected, settingsChange }: DiffRequest): boolean {
+  const hasOwnSettings = isDetected || findChangedSources(settingsChange, cluster.name) !== undefined;
+  return target.trusted && !hasOwnSettings && !target.isQueued && target.sha !== target.settingsSha;
 }
 
 /** Checks that the cluster has live diffs, and that the offline diff doesn't rule out a change to it. */
@@ -113,6 +116,7 @@ export async function settleWaitingChecks(
   // An App can only update its own check runs.
   const waiting = checks.filter(({ conclusion, app }) => conclusion === "action_required" && app?.id === live.app?.id);
   // A check that can't be updated keeps saying how to get a newer one.
-  for (const { id } of waiting) await copyCheckResult(github, live, id, options).catch(ignoreUserError);
+  for (const { id } of waiting)
+    if (id !== live.id) await copyCheckResult(github, live, id, options).catch(ignoreUserError);
   return true;
 }

@@ -2,7 +2,7 @@
  * Answers a push or pull request that changes nothing for Talos, such as most of Renovate's, with five API calls.
  *
  * They are the comparison, one overview, the tree, one batch of files and the check runs. In a public repository,
- * `admitsPullRequest` may already have spent one more on the author.
+ * `admitsPullRequest` may already have spent one more on the author. A branch that is behind takes up to three more.
  */
 import { recordCheckRuns } from "../../adapters/github/check-run.ts";
 import { compareCommits, readDefaultBranch } from "../../adapters/github/commits.ts";
@@ -14,6 +14,7 @@ import { isPlanCommentKey, planCheckName, planCommentKey } from "../job/diff-nam
 import type { Job } from "../job/open-job.ts";
 import { writeSummary } from "../job/outputs.ts";
 import type { PullRequestCommits } from "../job/repository.ts";
+import { compareBranch } from "./compare-branch.ts";
 import { type Changes, findUnaffected, isBelow, type Unaffected } from "./find-unaffected.ts";
 import { listLiveDiffs } from "./require-live-plan.ts";
 import { writeDiffOutputs } from "./write-diff-outputs.ts";
@@ -51,6 +52,13 @@ export async function screenChanges(commits: ChangedCommits, job: Job): Promise<
   const changes = { ...changed, ...sides, settings: overview.settings };
   const unaffected = await findUnaffected(changes, { ...job.inputs, allowNodes: limit.allowNodes }, signal);
   if (unaffected === undefined) return needsDiff;
+
+  // Only the head was built, but the default branch's configs may have started to read one of the changed files.
+  const target = { sha: commits.headSha, settingsSha: overview.defaultSha };
+  for (const cluster of mergeBase === overview.defaultSha ? [] : unaffected.clusters) {
+    const branch = await compareBranch({ target, cluster }, job.repository);
+    if (branch?.changesCluster && (await branch.listMissing()).length > 0) return needsDiff;
+  }
 
   const { number, headSha, isPush } = commits;
   if (number === undefined) job.publisher.log.info("Nothing to do: the push changes no Talos file");
@@ -149,7 +157,6 @@ async function answerUnrelated(
     await publisher.post((github, abortable) => recordCheckRuns(github, checks, abortable));
 
   await writeSummary(summary);
-  publisher.conclude([]);
 }
 
 /** Lists the keys of existing plan comments. With settings, skips other clusters, which other jobs may handle. */

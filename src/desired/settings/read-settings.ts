@@ -34,7 +34,8 @@ export interface ReadSettingsOptions {
 /**
  * Reads and validates the settings file, applies defaults, and discovers unlisted nodes.
  *
- * `files` must be a trusted revision. An error has the line and column of the first problem.
+ * Unless `files` is a trusted revision, only an offline diff may use the result. An error has the line and column of the
+ * first problem.
  */
 export async function readSettings(files: RepositoryFiles, options: ReadSettingsOptions = {}): Promise<Settings> {
   const path = options.path ?? defaultSettingsPath;

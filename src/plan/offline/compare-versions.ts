@@ -1,17 +1,18 @@
-import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { Revisions } from "../../desired/cluster/repository-files.ts";
 import { readVersions } from "../../desired/layouts/versions/read-versions.ts";
 import { noteVersionChange } from "../../diff/note-version-change.ts";
 import { isAboutFiles, type Note, UserError } from "../../shared/errors.ts";
+import type { PlanRequest } from "../plan-request.ts";
 
 /** Notes the version changes of a cluster without configs. It is an error if the head makes a version unreadable. */
 export async function compareVersions(
-  { config: { versions = {} } }: Cluster,
+  { cluster, baseCluster = cluster }: PlanRequest,
   { head, base }: Revisions,
   signal: AbortSignal,
 ): Promise<readonly Note[]> {
-  const read = (files: Revisions["head"]) => readVersions(versions, { files, signal }).catch(keepFileError);
-  const [inHead, inBase] = await Promise.all([read(head), read(base)]);
+  const read = ({ config: { versions = {} } }: PlanRequest["cluster"], files: Revisions["head"]) =>
+    readVersions(versions, { files, signal }).catch(keepFileError);
+  const [inHead, inBase] = await Promise.all([read(cluster, head), read(baseCluster, base)]);
 
   if (inHead instanceof UserError) {
     const { code, message, hint, location } = inHead;

@@ -22,7 +22,7 @@ import { nodeRows } from "./node-rows.ts";
 import { groupNodes, isHighlight, nameNodes, needsReboot, needsUpgrade } from "./plan-facts.ts";
 import { linkSource } from "./source-lines.ts";
 
-/** Renders the top of a diff: the alerts, and a note if the base isn't the default branch. */
+/** Renders the top of a diff: the alerts, and notes if the base isn't the default branch's head. */
 export function composeLead(plan: SafePlan, context: ReportContext): readonly Piece[] {
   const notes = collectNotes(plan).filter(({ note }) => isLead(note));
   const alerts = notes
@@ -35,7 +35,7 @@ export function composeLead(plan: SafePlan, context: ReportContext): readonly Pi
   return [...composeAlerts(alerts), ...others.map((note) => paragraph(noteText(note, plan, context), "the base"))];
 }
 
-const isLead = (note: SharedNote["note"]) => isAlert(note) || note.code === "other_base";
+const isLead = (note: SharedNote["note"]) => isAlert(note) || ["other_base", "branch_outdated"].includes(note.code);
 
 /**
  * Renders a diff's highlights, node table, warnings and changed files.

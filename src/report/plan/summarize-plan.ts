@@ -48,10 +48,11 @@ export function summarizePlan(plan: SafePlan): PlanSummary {
   return { ...counts, headline: headline(plan, counts) };
 }
 
-/** Checks whether a plan fails the job or the CLI. Offline plans only report new errors, so every error counts. */
+/** Checks whether a plan fails the job or the CLI. Offline plans only report new errors, so their notes count. */
 export function isBroken(plan: SafePlan): boolean {
   const { invalid, invalidFiles } = summarizePlan(plan);
-  const hasError = collectNotes(plan).some(({ note }) => note.severity === "error");
+  // A plan doesn't use a branch's invalid settings, so they only fail its check.
+  const hasError = collectNotes(plan).some(({ note }) => note.severity === "error" && note.code !== "settings_changed");
   return invalid + invalidFiles > 0 || (plan.mode === "offline" && hasError);
 }
 
@@ -84,6 +85,7 @@ const noteworthyCodes = [
   "address_changed",
   "base_invalid",
   "settings_changed",
+  "branch_outdated",
 ];
 
 /** Lists what the headline names first: the new versions, and re-encrypted secrets. */
@@ -106,6 +108,7 @@ function headline(plan: SafePlan, counts: Counts): string {
   const added = count(isAdded) + plan.notes.filter(isAdded).length;
 
   const parts = [
+    plan.notes.some(({ code }) => code === "branch_outdated") && "the branch is behind",
     subjectOf(plan),
     added > 0 && plural(added, "new node"),
     ...(plan.mode === "offline" ? offlineParts(plan, counts) : liveParts(plan, counts)),
@@ -115,6 +118,7 @@ function headline(plan: SafePlan, counts: Counts): string {
     unreachable > 0 && `${unreachable} unreachable`,
     withheld > 0 && `${withheld} withheld`,
     ...describeFiles(plan, counts),
+    describeSettings(plan),
   ].filter(Boolean);
   if (parts.length > 0) return parts.join(", ");
 
@@ -122,6 +126,13 @@ function headline(plan: SafePlan, counts: Counts): string {
   if (nodes > 0) return plan.isVersionsOnly ? "no new version" : "no changes";
   if (plan.notes.some(({ code }) => code === "same_configs")) return "no value in a Talos file differs";
   return plan.files ? "no Talos file differs" : "no nodes selected";
+}
+
+/** Names a change to the settings that is broken, or whose effect the plan can't show. */
+function describeSettings({ notes }: SafePlan): string | undefined {
+  const severity = notes.find(({ code }) => code === "settings_changed")?.severity;
+  if (severity === "error") return "invalid settings";
+  return severity === "warning" ? "settings not compared" : undefined;
 }
 
 /** Joins the topics for the start of the headline. Only product names keep their capital letter. */
