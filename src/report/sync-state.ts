@@ -21,7 +21,8 @@ export interface SyncState {
 
 /** Whether the default branch has changed the cluster's files since an operation began. `reason` isn't redacted. */
 export type DefaultBranchState =
-  | { readonly kind: "changed" }
+  /** `sha` is the last commit that changed the cluster's files. */
+  | { readonly kind: "changed"; readonly sha: string }
   | { readonly kind: "unchanged" }
   | { readonly kind: "unknown"; readonly reason: string };
 

@@ -231,6 +231,24 @@ it("the command that overwrites a manual change has the plan's ID", async () => 
   expect(describePlan(plan, { command: "sync" }).command).toBe(`sync @plan-${plan.id}`);
 });
 
+it("a manual change is named while automatic sync is suspended, because the offered command overwrites it", async () => {
+  const prepare = async ({ world, operate, repository }: Scene) => {
+    // The token is the key of the record.
+    for (const one of world.nodes) one.config = Buffer.from(versionedConfig({ machine: "  token: abc.def\n" }));
+    repository.desired = versionedConfig({ machine: `  token: abc.def\n${needsNoReboot}` });
+    await operate("sync");
+    world.at("m2").config = Buffer.from(String(world.at("m2").config).replace(/count: \S+/, 'count: "999"'));
+    await memoryPorts(world).write.lock.requestAbort("bob", { signal: new AbortController().signal });
+  };
+  expect((await openPull({ prepare }, "sync")).comment).toMatch(/suspended.*sync @plan-.*changed_by_hand/s);
+});
+
+it("a blocked sync shows the way out, and offers no flag that would be refused", async () => {
+  const { comment } = await openPull(states["an unreachable node"], "plan");
+  expect(comment).toMatch(/CAUTION.*etcd_quorum.*Bring the other members back/s);
+  expect(comment).not.toContain("--allow");
+});
+
 it("a warning about many nodes is shown once, without evidence", async () => {
   const { comment } = await openPull(
     { parts: { m1: "kube-scheduler", m2: "kube-scheduler", m3: "kube-scheduler" } },

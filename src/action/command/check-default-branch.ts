@@ -57,10 +57,10 @@ async function findChange(
   const pushes = listPushes(repository.github, search, repository);
   let next = await pushes.next();
   for (; !next.done; next = await pushes.next()) {
-    const { at, before } = next.value;
+    const { at, before, sha: pushed } = next.value;
     if (isBeforeStart(at)) return { kind: "unchanged" };
     // The push may only have changed the settings or a README.
-    if (before === undefined || (await listDifferences(before)).length > 0) return { kind: "changed" };
+    if (before === undefined || (await listDifferences(before)).length > 0) return { kind: "changed", sha: pushed };
   }
 
   const searchedSince = next.value;

@@ -36,10 +36,12 @@ export function describePlan(plan: OperationPlan, context: ForecastContext) {
   if (runningOperation) delays.push(`${runningOperation} is running an operation`);
   const blockers = findings.filter(isBlocking).map(({ message }): string => message);
   if (hasOutage) blockers.push("The Image Factory or a registry is unavailable");
+  const conflicts = findings.filter(isUpgraderConflict);
 
   for (const id of writeIds(objects)) redactor.allow(id);
   return redactor.data({
-    command: withPlanId(withConsents(command, plan.findings), plan),
+    // The comment asks to disable another upgrader first, which would outdate the ID.
+    command: withPlanId(withConsents(command, plan.findings), conflicts.length === 0 ? plan : undefined),
     consents: listNeededConsents(findings),
     work: {
       nodes: nodes.filter(({ unchanged }) => !unchanged).map(({ node }) => node.name),
@@ -49,7 +51,7 @@ export function describePlan(plan: OperationPlan, context: ForecastContext) {
       runCount,
     },
     objects,
-    conflicts: findings.filter(isUpgraderConflict),
+    conflicts,
     losses: findings.filter(isLoss),
     warnings: listWarnings(findings, shownCodes),
     writeIds: writeIds(objects),

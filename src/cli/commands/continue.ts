@@ -27,7 +27,8 @@ import { type ClusterSession, requesterOf, withCluster } from "../terminal/with-
 
 /** Resumes the operation in the cluster's journal, after the user confirms the remaining plan. */
 export async function runContinue(call: CommandCall): Promise<ExitCode> {
-  return withCluster(call, readCommand(call, "continue"), async (session) => {
+  const parsed = readCommand(call, "continue");
+  return withCluster(call, parsed, async (session) => {
     const { cluster, ports, repository } = session;
     const record = await findRecord(call, session);
     await confirmWorkingTree(call, session, record);
@@ -43,7 +44,7 @@ export async function runContinue(call: CommandCall): Promise<ExitCode> {
     };
 
     const findings = await warnOfOtherCheckout(call, session, record);
-    const prepared = await prepareResume(record, { ...spec, findings }, ports, call);
+    const prepared = await prepareResume(record, { ...spec, findings, planId: parsed.command.planId }, ports, call);
     const plan = describeOperation(prepared, spec.requester, output.reader);
     if (!output.json) output.write(renderTerminalOperation(plan, output.terminal));
     if (plan.next.kind === "refused") {

@@ -45,10 +45,10 @@ export function gateUpgraderConflict(observation: ClusterObservation, changes: V
     const { tool, product, isActive } = upgrader;
     if (!isActive || product === undefined) return [];
 
-    const shared = listSelected(upgrader, observation).filter((name) => changes[product].includes(name));
-    if (shared.length === 0) return [];
+    if (!listSelected(upgrader, observation).some((name) => changes[product].includes(name))) return [];
 
-    const message = `${tool} also upgrades ${product} on ${shortList(shared, 3)}`;
+    // Naming the nodes would make this a new surprise whenever a node is done.
+    const message = `${tool} also upgrades ${product} on the nodes that this plan changes`;
     const hint = `It can take down a second node at the same time, or undo this upgrade. To prevent that, ${describeRemedy(upgrader)}.`;
     return [{ code: "upgrader_conflict", severity: "warning", message, evidence: [describeObject(upgrader)], hint }];
   });

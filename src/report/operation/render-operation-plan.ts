@@ -108,7 +108,7 @@ function nextText(operation: OperationPlanView, context: ReportContext): string 
     case "refused":
       return "Nothing was changed. These errors block the operation:";
     case "changed":
-      return `Nothing was changed: the approved plan is out of date. To request approval for the new plan, comment:\n\n${offerBlock(operation)}`;
+      return `Nothing was changed: the earlier plan is out of date. To request this plan instead, comment:\n\n${offerBlock(operation)}`;
     case "notice":
       return next.text;
     case "starts":

@@ -59,7 +59,7 @@ describe("checkDefaultBranch()", () => {
   ])("finds %s", async (_, steps) => {
     const scene = await startSync();
     steps(scene);
-    expect(await scene.check()).toEqual({ kind: "changed" });
+    expect(await scene.check()).toMatchObject({ kind: "changed" });
   });
 
   it("reports GitHub's reason if the pushes can't be read", async () => {

@@ -118,6 +118,13 @@ describe("a change", () => {
     expect((await plan("apply m1", issue)).reply).toMatch(/This changes machine.certSANs on m1/);
   });
 
+  it("of an image asks if the image also has the registry of an earlier merge", async () => {
+    const { open, plan, run } = await startCluster();
+    await run("sync", open(...sysctl(1, 2)).merge());
+    open("registry.k8s.io/kube-apiserver", "mirror.test/kube-apiserver").merge();
+    expect((await plan("sync", open(":v1.34.1", ":v1.34.2").issue)).reply).toMatch(/not run.*apiServer.image/s);
+  });
+
   it("from Git asks without a pull request, unless the command states it", async () => {
     const { open, plan } = await startCluster();
     const kubernetes = open(":v1.34.1", ":v1.34.2").merge();
@@ -148,6 +155,13 @@ describe("a manual change", () => {
     await run("sync", issue);
     editByHand("m2", sysctl(2, 1));
     expect((await plan("sync", issue)).reply).toMatch(/not run.*This overwrites a manual change/s);
+  });
+
+  it("asks if a new version would also replace an image's registry", async () => {
+    const { open, plan, run, editByHand } = await startCluster();
+    await run("sync", open(...sysctl(1, 2)).merge());
+    editByHand("m2", ["registry.k8s.io/kube-apiserver", "mirror.test/kube-apiserver"]);
+    expect((await plan("sync", open(":v1.34.1", ":v1.34.2").issue)).reply).toContain("overwrites a manual change");
   });
 
   it("doesn't ask once it was committed, or if another tool has upgraded the node", async () => {
@@ -205,13 +219,18 @@ describe("a pod without a controller", () => {
   });
 });
 
-it("`continue` asks after a revert, also on an open pull request at the operation's commit", async () => {
+it("`continue` asks after each change on the default branch, also on a pull request at the operation's commit", async () => {
   const { cluster, open, plan, run } = await startCluster();
   const { issue } = open(...update);
   cluster.at("m2").fault = "install-fails";
   expect(await run("upgrade m2", issue)).toBe("failed");
 
   open(...update).merge();
+  open(...sysctl(1, 2)).merge();
+  const { reply } = await plan("continue", issue);
+  expect(reply).toMatch(/not run.*resume_outdated/s);
+  expect((await plan(copyCommand(reply, "continue"), issue)).starts).toBe(true);
+
   open(...talos("v1.13.9", "v1.13.8")).merge();
-  expect((await plan("continue", issue)).reply).toMatch(/not run.*resume_outdated.*continue @plan-/s);
+  expect((await plan(copyCommand(reply, "continue"), issue)).reply).toMatch(/plan_outdated.*`\/talos continue @plan-/s);
 });

@@ -4,10 +4,11 @@
  */
 
 import type { Node } from "../../../desired/cluster/cluster.ts";
-import { type ComparedField, compareFields, isChange, isOfSystem } from "../../../diff/compare-fields.ts";
+import { type ComparedField, compareFields, isChange, isOfSystem, isSchematic } from "../../../diff/compare-fields.ts";
 import { sha256 } from "../../../diff/digest-plan.ts";
 import { type KeyedHash, openKeyedHash } from "../../../diff/keyed-hash.ts";
 import type { GateFinding } from "../../../health/gate.ts";
+import { ignoreUserError } from "../../../shared/errors.ts";
 import { findDeliveries } from "../../rules/interrupted-change.ts";
 import {
   type Conflict,
@@ -45,7 +46,7 @@ interface Change {
 /**
  * Adds the findings `changed_by_hand` and `unexpected_change`, and the manual changes for the journal.
  *
- * @throws UserError if the lock could be read, but the `LastApplied` record couldn't
+ * @throws UserError if the lock could be read, but the `LastApplied` record couldn't, unless the plan is for GitHub
  */
 export async function withChangeGates(
   draft: ExecutablePlan,
@@ -91,7 +92,9 @@ async function listChanges(
   const changingConfigs = configs.filter(({ name }) => changing.has(name));
   if (setsParts.length === 0 || changingConfigs.length === 0) return [];
 
-  const stored = lock.kind === "unreadable" ? undefined : (await ports.access.lock.readMerges({ signal })).applied;
+  const reading = lock.kind === "unreadable" ? undefined : ports.access.lock.readMerges({ signal });
+  // A plan on GitHub can do without the record, because it compares the nodes with its pull request's base instead.
+  const stored = (await (spec.readPullRequest ? reading?.catch(ignoreUserError) : reading))?.applied;
   // A resumed operation can detect a manual revert without a record, from its journal and `withUnrecorded`.
   if (!stored && !spec.previous && !spec.readPullRequest) return [];
 
@@ -129,8 +132,17 @@ function isManual({ field, conflict, wasApplied, pullRequest }: Change, { cluste
   if (isByHand && (wasApplied || cluster.onMerge === "sync")) return true;
 
   const isInDoubt = isByHand || conflict?.cause === "no_record";
-  if (!isInDoubt || field.part !== "config") return false;
+  const isVersion = field.part !== "config" && !combinesEdits(field);
+  if (!isInDoubt || isVersion) return false;
   return pullRequest ? !pullRequest.isAtBase : isByHand;
+}
+
+/**
+ * Checks whether a new value can also contain someone else's edit, as a list, a text or a schematic can.
+ * The installer image doesn't count, because `upgrade` leaves the old one in the node's config.
+ */
+function combinesEdits(field: ComparedField): boolean {
+  return field.part === "talos" ? isSchematic(field) : field.isCompound === true;
 }
 
 function listUnexpected(changes: readonly Change[]): readonly NamedChange[] {
@@ -139,8 +151,7 @@ function listUnexpected(changes: readonly Change[]): readonly NamedChange[] {
     .filter(({ node, field, isTrial, pullRequest }) => {
       // The installer image in a config does nothing without an upgrade.
       if (field.part === "talos" && !upgraded.has(node.name)) return false;
-      // The pull request's new list or text can also contain the edit of an earlier merge.
-      const hasOtherEdits = field.part === "config" && field.isCompound && !pullRequest?.isAtBase && !isTrial;
+      const hasOtherEdits = combinesEdits(field) && !pullRequest?.isAtBase && !isTrial;
       return !pullRequest?.isOwn || hasOtherEdits;
     })
     .map(nameChange);
@@ -179,6 +190,6 @@ function describeUnexpected(changes: readonly NamedChange[], plan: OperationPlan
   if (changes.length === 0) return [];
 
   const message = `This changes ${nameChanges(changes, plan)}`;
-  const hint = "Neither the command nor a pull request that it was posted on makes that change.";
+  const hint = "The command doesn't state that change, and it can't be traced to the command's own pull request.";
   return [{ code: "unexpected_change", severity: "warning", message, evidence: [], hint }];
 }

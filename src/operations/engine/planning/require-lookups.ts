@@ -1,5 +1,6 @@
+import type { Abortable } from "../../../health/probes.ts";
 import { catchMethods } from "../../../shared/catch-methods.ts";
-import { isOutage } from "../../../shared/errors.ts";
+import { isOutage, UserError } from "../../../shared/errors.ts";
 import type { PreparePorts } from "./operation-spec.ts";
 
 /**
@@ -31,4 +32,25 @@ export async function watchLookups<Plan>(ports: PreparePorts, plan: (ports: Prep
   const access = { ...ports.access, registry: catchMethods(ports.access.registry, noteOutage) };
   const result = await plan({ ...ports, factory, access });
   return { result, outage };
+}
+
+/** As long as the Image Factory may take to build an image. An operation tries three times, but a preview can't wait. */
+const lookupLimitMs = 120_000;
+
+/** Limits the time for all image lookups of a preview, counted from the first. A later lookup fails as an outage. */
+export function withLookupLimit<Ports extends PreparePorts>(ports: Ports): Ports {
+  let deadline: AbortSignal | undefined;
+  const limit =
+    <Result>(lookUp: (reference: string, abortable: Abortable) => Promise<Result>) =>
+    (reference: string, { signal }: Abortable) => {
+      deadline ??= AbortSignal.timeout(lookupLimitMs);
+      return lookUp(reference, { signal: AbortSignal.any([signal, deadline]) }).catch((error: unknown) => {
+        if (signal.aborted || !deadline?.aborted) throw error;
+        throw new UserError("The registry didn't respond in time", { code: "factory_failed", isOutage: true });
+      });
+    };
+
+  const { hasImage, architecturesOf } = ports.access.registry;
+  const registry = { hasImage: limit(hasImage), architecturesOf: limit(architecturesOf) };
+  return { ...ports, access: { ...ports.access, registry } };
 }
