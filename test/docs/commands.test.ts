@@ -59,7 +59,7 @@ function fillIn(line: string): string {
 function inTerminal(line: string): readonly string[] {
   if (!line.startsWith("/talos ")) return [line];
   const spec = commentTable.find(({ name }) => `${line} `.startsWith(`/talos ${name} `));
-  return spec?.sources.includes("cli") ? [line.replace("/talos", "talos-chatops").replace(/ @\w+$/, "")] : [];
+  return spec?.sources.includes("cli") ? [line.replace("/talos", "talos-chatops").replace(/ @[\w-]+$/, "")] : [];
 }
 
 /** Executing every operation takes minutes, so only the runbook's go past their plan. */

@@ -9,6 +9,7 @@ import type { Issue } from "../../simulators/github/state.ts";
 import { bundles } from "../support/bundles.ts";
 import { approvalBy, statesIn } from "../support/comment-facts.ts";
 import { nightly, verdictOf } from "../support/dashboard.ts";
+import { copyConfirmation } from "../support/shown-commands.ts";
 import { startWhole, type WholeOptions } from "../support/whole-scene.ts";
 
 const nodeFile = "talos/nodes/talos-m02.yaml.j2";
@@ -138,7 +139,7 @@ describe.concurrent("a push to the default branch", () => {
     const dashboard = scene.dashboard();
     expect(dashboard.comments).toHaveLength(1);
 
-    await scene.sayWithoutBot(pull, "/talos sync");
+    await scene.sayWithoutBot(pull, copyConfirmation(dashboard));
     expect([scene.nodesWith("vm.dirty_ratio"), dashboard.comments]).toEqual([1, []]);
   });
 

@@ -7,6 +7,7 @@ import type { Issue } from "../../simulators/github/state.ts";
 import { runWorkflow } from "../../simulators/runner/run-workflow.ts";
 import { calls, openPull, shows, storeEnvironment } from "../support/action-scene.ts";
 import { approvalCommandIn, livePlanFooter } from "../support/comment-facts.ts";
+import { copyConfirmation } from "../support/shown-commands.ts";
 import { listsIn, severitiesIn } from "../support/shown-steps.ts";
 import { type FirstDay, startFirstDay } from "../support/start-first-day.ts";
 
@@ -93,7 +94,10 @@ test.each([
     await setUp(day, `--reviewers ${reviewers}`);
 
     const issue = openPull(day);
-    expect(await day.say(issue, upgrade), textOf(issue)).toContain(`operate done ${gate}`.trim());
+    let jobs = await day.say(issue, upgrade);
+    // The pull request doesn't change the version, so without a reviewer, the upgrade is a surprise.
+    if (reviewers === "none") jobs = await day.say(issue, copyConfirmation(issue));
+    expect(jobs, textOf(issue)).toContain(`operate done ${gate}`.trim());
     expect(day.cluster.node("talos-m02").machine.booted.version).toBe("v1.11.5");
     expect(await tryToSteal(day)).toEqual(loot);
   },

@@ -26,7 +26,8 @@ test("the previous workflows still work, and the dashboard asks for setup", asyn
   day.world.push(day.repository, "main", { [commands]: previous(commands), [schedule]: previous(schedule) });
 
   expect(await day.trigger(backup(day))).toEqual(["snapshot done talos-chatops"]);
-  expect(await day.say(openPull(day), "/talos upgrade talos-m02")).toContain("operate done talos-chatops");
+  const upgrade = "/talos upgrade talos-m02 --version v1.11.5";
+  expect(await day.say(openPull(day), upgrade)).toContain("operate done talos-chatops");
   expect(await day.trigger(scheduleEvent(day.from, "7 4 * * *"))).toEqual(["plan done talos-chatops"]);
   await day.trigger(scheduleEvent(day.from, "17 5 * * *"));
 

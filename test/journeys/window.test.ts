@@ -6,6 +6,7 @@ import { startRun } from "../../simulators/github/runs/run-lifecycle.ts";
 import { settings, storeEnvironment } from "../support/action-scene.ts";
 import { textsOf } from "../support/clone-for-setup.ts";
 import { dashboardsOf } from "../support/dashboard.ts";
+import { copyConfirmation } from "../support/shown-commands.ts";
 import { type FirstDay, startFirstDay } from "../support/start-first-day.ts";
 
 const hourMs = 3_600_000;
@@ -37,6 +38,7 @@ async function startWaiting() {
 
   const [dashboard = expect.fail("there is no dashboard")] = dashboardsOf(day);
   await day.say(dashboard, "/talos sync");
+  await day.say(dashboard, copyConfirmation(dashboard));
   expect(lastRun(day).inputs).toHaveProperty("until");
   return { day, dashboard };
 }
@@ -95,5 +97,6 @@ test("a missed window is told once, with a command that works", async () => {
   expect(day.cluster.writes()).toEqual([]);
 
   await day.say(dashboard, "/talos sync --now");
+  await day.say(dashboard, copyConfirmation(dashboard));
   expect(versionOf(day)).toBe("v1.11.5");
 });

@@ -12,3 +12,8 @@ export function shownCommands(text: string): readonly string[] {
 export function copyCommand(text: string, words: string): string {
   return shownCommands(text).find((line) => line.includes(` ${words}`)) ?? assert.fail(`no ${words} in:\n${text}`);
 }
+
+/** Copies the command that confirms the last plan with a surprise. */
+export function copyConfirmation({ comments }: { readonly comments: readonly { readonly body: string }[] }): string {
+  return copyCommand(comments.findLast(({ body }) => body.includes("@plan-"))?.body ?? "", "@plan-");
+}

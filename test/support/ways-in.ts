@@ -20,6 +20,7 @@ import { bundles } from "./bundles.ts";
 import { dashboardsOf, nightly } from "./dashboard.ts";
 import { runCli } from "./run-cli.ts";
 import { saveTalosconfig } from "./save-talosconfig.ts";
+import { copyCommand } from "./shown-commands.ts";
 import { startWhole } from "./whole-scene.ts";
 
 export interface WayIn {
@@ -43,7 +44,9 @@ export const waysIn: readonly WayIn[] = [
     async start({ ask, commit, dashboard, night }) {
       await night();
       commit();
-      await ask(dashboard(), "/talos sync");
+      // Without a pull request, the change is a surprise.
+      const replies = await ask(dashboard(), "/talos sync");
+      await ask(dashboard(), copyCommand(replies.join("\n"), "sync @plan-"));
     },
   },
   {
@@ -58,9 +61,11 @@ export const waysIn: readonly WayIn[] = [
   {
     name: "a dispatch",
     place: "commit",
-    start({ commit, origin, run }) {
+    async start({ commit, origin, run }) {
       commit();
-      return run(dispatchEvent(origin, { command: "sync" }));
+      const jobs = await run(dispatchEvent(origin, { command: "sync" }));
+      const command = copyCommand(jobs.map(({ step }) => step?.summary).join("\n"), "sync @plan-");
+      return run(dispatchEvent(origin, { command }));
     },
   },
   {

@@ -253,7 +253,7 @@ function restart(how: "continue" | "take over", model: Model, state: State, { ha
   // These functions read no more of a plan and a journal than this.
   const plan = {
     intent: rolloutOf(model, state.process).intent,
-    prepared: { configs: [], nodes: [], digest: { parts: {} }, observation: observe(model, state) },
+    prepared: { configs: [], nodes: [], findings: [], digest: { parts: {} }, observation: observe(model, state) },
   } as unknown as ExecutablePlan;
   const stored = {
     ...state.stored,

@@ -158,7 +158,8 @@ describe("sync", () => {
     const scene = await operateScene(syncing({}, { talos: "v1.13.9", kubernetes: "v1.34.2" }));
     await scene.operate("sync", killedAfter(scene, "apply-no-reboot m3"));
     scene.world.at("w1").config = Buffer.from(configOf(scene, "w1") + since112);
-    expect((await scene.continue())?.progress.reason?.code).toBe("plan_changed");
+    const { progress, prepared } = (await scene.continue()) ?? {};
+    expect([progress?.state, prepared?.findings[0]?.code]).toEqual(["refused", "changed_by_hand"]);
   });
 
   it("skips no Kubernetes component if it was killed just before sending one", async () => {
