@@ -12,6 +12,7 @@ import { benchScale } from "./scale.ts";
 import { benchSnapshot } from "./snapshot.ts";
 import { benchStartup } from "./startup.ts";
 import { benchStorage } from "./storage.ts";
+import { benchSurprises } from "./surprises.ts";
 import { benchUpgrade } from "./upgrade.ts";
 import { benchWatch } from "./watch.ts";
 
@@ -21,6 +22,7 @@ const benches = new Map(
     render: benchRender,
     node: benchNode,
     plan: benchPlan,
+    surprises: benchSurprises,
     observe: benchObserve,
     snapshot: benchSnapshot,
     upgrade: () => benchUpgrade("upgrade"),
