@@ -14,6 +14,7 @@ const template = "talos/machineconfig.yaml.j2";
 const edit = (path: string, from: string, to: string) => ({ [path]: exampleFiles[path]?.replace(from, to) ?? "" });
 const mtu = (node: string) => edit(`talos/nodes/${node}.yaml.j2`, "mtu: 9000", "mtu: 1400");
 const app = (tag: number) => ({ [`kubernetes/apps/a${tag}.yaml`]: `tag: ${tag}\n` });
+const nestedApp = (tag: number) => ({ [`talos/apps/a${tag}.yaml`]: `tag: ${tag}\n` });
 const tunable = (value: number) => ({ "talos/tunables.txt": `    vm.swappiness: "${value}"\n` });
 const includeTunables = edit(template, "  time:\n", '{% include "tunables.txt" %}\n\n  time:\n');
 
@@ -55,6 +56,7 @@ describe.concurrent("after a push to the default branch", () => {
     { name: "a file that is now included", pull: tunable(99), pushed: includeTunables, after: [blocked, blocked] },
     { name: "a new variable", pull: mtu("talos-m01"), pushed: variable, after: [blocked, "success"] },
     { name: "an app's update", pull: app(1), pushed: mtu("talos-m02"), after: ["success", "success"] },
+    { name: "apps below the template", pull: nestedApp(1), pushed: nestedApp(2), after: ["success", "success"] },
     { name: "a merged app", pull: mtu("talos-m01"), pushed: app(1), after: ["success", "success"] },
   ])("the old check and a new diff end with $after for $name", async ({ pull, pushed, after }) => {
     const { open, diff, push, conclusionOf } = await start();
@@ -66,6 +68,17 @@ describe.concurrent("after a push to the default branch", () => {
     expect(await diff(issue)).toMatchObject({ exitCode: 0 });
 
     expect([old, conclusionOf(issue)]).toEqual(after);
+  });
+
+  it("a branch that lacks a new value in a SOPS file is blocked", async () => {
+    const { open, diff, push, conclusionOf } = await start();
+    const label = edit(template, "  time:\n", "  env: { A: ref+sops://keys/a.sops.yaml#/a }\n  time:\n");
+    await push("main", { ...label, "keys/a.sops.yaml": "a: ENC[1]\n" });
+    const issue = open(mtu("talos-m01"));
+    await diff(issue);
+
+    await push("main", { "keys/a.sops.yaml": "a: ENC[2]\n" });
+    expect(conclusionOf(issue)).toBe(blocked);
   });
 
   it("app updates take no calls of their own, and a fork that is behind is blocked", async () => {

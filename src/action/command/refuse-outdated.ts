@@ -1,12 +1,15 @@
 /** Detects commits that are behind the default branch. Applying such a commit would undo the newer changes. */
 
+import { posix } from "node:path";
 import { readMergeBase } from "../../adapters/github/commits.ts";
 import { listFileIds } from "../../adapters/github/repository-files.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { recordReads } from "../../desired/cluster/repository-files.ts";
+import { desireStates } from "../../desired/layouts/desire-nodes.ts";
 import { clusterAt } from "../../desired/layouts/discover-nodes.ts";
 import { isWatched, watchedPaths } from "../../desired/layouts/watched-paths.ts";
-import { planChanges } from "../../plan/plan-changes.ts";
+import { listSopsFiles } from "../../desired/sops/list-sops-files.ts";
+import { openOffline } from "../../plan/open-revision.ts";
 import { isAboutFiles, UserError } from "../../shared/errors.ts";
 import { shortList } from "../../shared/plain-text.ts";
 import type { JobRepository, Target } from "../job/repository.ts";
@@ -78,15 +81,19 @@ export async function compareWithDefaultBranch(
   for (const file of second ? await listReadFiles(second.cluster ?? cluster, second.sha, repository) : [])
     read.add(file);
 
-  // A template in the root makes every file watched, including the apps. What both commits read is enough there.
+  // A watched folder can also hold the apps. If both commits were rendered, a file has to be beside one that they read.
+  const readFolders = new Set([...read].map((file) => posix.dirname(file)));
+  const isNearConfigs = (path: string) => !second || readFolders.has(posix.dirname(path));
   const folders = await watchedPaths(cluster, filesAt(settingsSha), settingsPath);
+  // The root has the files of every other tool.
   const watched = second ? folders.filter((path) => path !== ".") : folders;
   const paths = [...watched, ...[...read].filter((file) => !isWatched(file, watched))];
   const idsAt = (commit: string) => listFileIds(github, commit, paths, { signal });
 
   // Unless a template reads them, ignore Markdown files and the settings, which always come from the default branch.
   const isConfig = (path: string) =>
-    read.has(path) || (isWatched(path, watched) && path !== settingsPath && !path.endsWith(".md"));
+    read.has(path) ||
+    (isWatched(path, watched) && isNearConfigs(path) && path !== settingsPath && !path.endsWith(".md"));
   const listDifferences = async (commit: string, other = settingsSha) => {
     const [ids, otherIds] = await Promise.all([idsAt(commit), idsAt(other)]);
     const files = [...new Set([...ids.keys(), ...otherIds.keys()])];
@@ -100,16 +107,19 @@ export async function compareWithDefaultBranch(
 }
 
 /**
- * Renders a commit's configs, and lists the files that they read. Templates can read files outside the watched folders.
+ * Renders a commit's configs, and lists the files that they need. Those can be outside the watched folders.
  */
 async function listReadFiles(cluster: Cluster, sha: string, { filesAt, signal }: JobRepository) {
   const readFiles = new Map<string, string | undefined>();
   const files = recordReads(filesAt(sha), readFiles);
 
   try {
-    const current = await clusterAt(cluster, files, { signal });
-    const planRequest = { cluster: current, files, base: files, selectors: ["all"], command: "diff all" };
-    await planChanges(planRequest, {}, { signal });
+    const {
+      cluster: current,
+      nodes,
+      context,
+    } = await openOffline(await clusterAt(cluster, files, { signal }), files, {}, signal);
+    for (const file of listSopsFiles(await desireStates(current, nodes, context))) readFiles.set(file, undefined);
   } catch (error) {
     // A broken default branch must not block the pull request that fixes it.
     if (!isAboutFiles(error)) throw error;

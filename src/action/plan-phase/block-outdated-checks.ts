@@ -47,7 +47,11 @@ export async function blockOutdatedChecks(push: Push, job: Job): Promise<void> {
     };
 
     const candidates = pulls.filter((pull) => affected(pull).length > 0);
-    for (const pull of candidates.filter(({ fork }) => !fork)) await publisher.post(() => blockChecks(pull));
+    for (const pull of candidates.filter(({ fork }) => !fork)) {
+      const hasPosted = await publisher.post(() => blockChecks(pull).then(() => true));
+      // During an outage, each pull request would delay the sync by minutes.
+      if (!hasPosted && publisher.planned.length > 0) return;
+    }
 
     // Anyone can open pull requests from a fork. They must not delay a sync, fail this job or use up its API calls.
     if (publisher.planned.length > 0) return;
@@ -60,7 +64,8 @@ export async function blockOutdatedChecks(push: Push, job: Job): Promise<void> {
 
 /** Lists the job's clusters whose files or settings the push changes. */
 async function listChangedClusters({ before, sha }: Push, { inputs, repository }: Job) {
-  const target = { sha, settingsSha: sha, trusted: true, readBase: async () => before };
+  // An untrusted target never uses the workspace, which may hold a pull request's checkout.
+  const target = { sha, settingsSha: sha, trusted: false, readBase: async () => before };
   // The diff reports invalid settings, and the push that repairs them counts as a change to every cluster.
   const selection = await repository.select(target, inputs.selectors, { mayDetect: true }).catch((error: unknown) => {
     if (!isAboutFiles(error)) throw error;

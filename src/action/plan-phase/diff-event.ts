@@ -189,6 +189,11 @@ export async function diffBranch(branch: string, job: Job): Promise<void> {
 
   if (pulls.length === 0) job.publisher.log.info("Nothing to do: the branch has no open pull request");
   for (const pull of pulls) await diffEvent({ ...pull, kind: "pull-request" }, job);
+
+  // A push may have taken the change back meanwhile. No later run would withdraw the plan that was just posted.
+  const current = pulls.length === 0 ? [] : await listBranchPulls(github, branch, { signal }).catch(ignoreUserError);
+  for (const pull of current ?? [])
+    if (!pulls.some(({ headSha }) => headSha === pull.headSha)) await screenChanges({ ...pull, isPush: true }, job);
 }
 
 /** Answers `/talos diff`. A diff of only some nodes, or after the merge, gets a comment of its own. */

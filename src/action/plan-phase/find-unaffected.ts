@@ -5,11 +5,10 @@ import { chooseClusters } from "../../desired/cluster/choose-cluster.ts";
 import { type Cluster, unknownLayoutName } from "../../desired/cluster/cluster.ts";
 import type { RepositoryFiles, Revisions } from "../../desired/cluster/repository-files.ts";
 import { editsCommands, mayBuildConfigs } from "../../desired/config/build-scripts.ts";
-import { configsOf, type DesiredResult, desireStates } from "../../desired/layouts/desire-nodes.ts";
+import { desireStates } from "../../desired/layouts/desire-nodes.ts";
 import { clusterAt } from "../../desired/layouts/discover-nodes.ts";
-import { collectReferences } from "../../desired/secrets/resolve-secrets.ts";
 import { readSettings } from "../../desired/settings/read-settings.ts";
-import { parseSopsPlace } from "../../desired/sops/sops-place.ts";
+import { listSopsFiles } from "../../desired/sops/list-sops-files.ts";
 import { type OtherInputs, readFileChanges } from "../../diff/files/read-file-changes.ts";
 import { listPlaceholders } from "../../plan/offline/compare-with-base.ts";
 import { findUnevaluated } from "../../plan/offline/find-unevaluated.ts";
@@ -195,12 +194,6 @@ async function buildClusters(
     sopsFiles.push(...listSopsFiles(results));
   }
   return { clusters, isComplete, placeholders, sopsFiles } satisfies Build;
-}
-
-function listSopsFiles(results: readonly DesiredResult[]): readonly string[] {
-  return collectReferences(configsOf(results), ["ref+sops"])
-    .filter(({ scheme }) => scheme === "ref+sops")
-    .map((reference) => parseSopsPlace(reference).file);
 }
 
 /** Wraps `files` so that every read and listing is recorded in `accessed`. */

@@ -119,16 +119,16 @@ describe("findUnaffected()", () => {
     const apps = Array.from({ length: 300 }, (_, index) => [`kubernetes/apps/a${index}/app.yaml`, release("1.0.0")]);
     const large = { ...orchard, ...Object.fromEntries(apps) };
 
-    expect(await find(large, appUpdate)).toEqual({ names: ["orchard"], isProven: true });
+    expect(await find(large, appUpdate)).toMatchObject({ names: ["orchard"], isProven: true });
     expect(await find(large, edit("kubernetes/apps/upgrades/versions.yaml", "1.11.1", "1.11.2"))).toBeUndefined();
   });
 
   it("tells an app from a Talos file in an unknown layout", async () => {
-    expect(await find(unknownLayout, appUpdate)).toEqual({ names: ["main"], isProven: false });
+    expect(await find(unknownLayout, appUpdate)).toMatchObject({ names: ["main"], isProven: false });
     expect(await find(unknownLayout, { "one/patch.yaml": null })).toBeUndefined();
   });
 
   it("names no cluster if the settings are broken", async () => {
-    expect(await find(orchard, appUpdate, "clusters: [")).toEqual({ names: [], isProven: false });
+    expect(await find(orchard, appUpdate, "clusters: [")).toMatchObject({ names: [], isProven: false });
   });
 });
