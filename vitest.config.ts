@@ -31,6 +31,7 @@ const execArgv = [
 const limitMs = 600_000;
 
 const realFiles = "test/real/**/*.test.ts";
+const setupFiles = ["test/support/set-up-file.ts", "test/support/github-api/check-all-exchanges.ts"];
 
 // Tests must not depend on the machine: no ambient talosconfig, no GitHub context.
 const env = {
@@ -85,7 +86,7 @@ function suiteOf(mode: string): TestUserConfig {
     // A real server may need the full pause between two attempts.
     const realEnv = { ...env, ...programVariables, QUICK_RETRIES: "" };
     // These tests often wait. But with many of them at once, real servers could miss their own deadlines.
-    return { include: [realFiles], env: realEnv, maxWorkers: 3 };
+    return { include: [realFiles], env: realEnv, maxWorkers: 3, setupFiles };
   }
   if (mode !== "safety") return { exclude: [realFiles] };
 
@@ -104,7 +105,8 @@ export default defineConfig(({ mode }) => ({
   test: {
     include: ["test/**/*.test.ts"],
     globalSetup: "test/support/build-bundles.ts",
-    setupFiles: ["test/support/set-up-file.ts", "test/support/github-api/check-all-exchanges.ts"],
+    // Real programs can listen on addresses of their own, so that suite replaces this list.
+    setupFiles: [...setupFiles, "test/support/stay-on-machine.ts"],
     testTimeout: limitMs,
     hookTimeout: limitMs,
     expect: { poll: { timeout: limitMs / 2 } },

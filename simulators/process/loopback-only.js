@@ -1,5 +1,5 @@
 /**
- * Preloaded into the tests and each program that the playground runs, so that nothing reaches a real network.
+ * Preloaded into each program that the playground runs, so that no command or edited file reaches a real network.
  * TLS, HTTP/2 and fetch all connect through this method. It is JavaScript because stripping types slows every start.
  */
 import { Socket } from "node:net";

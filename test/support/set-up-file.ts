@@ -3,7 +3,6 @@ import { flushCompileCache } from "node:module";
 import { afterAll, aroundAll, aroundEach } from "vitest";
 import { withCleanups } from "./at-end.ts";
 import "../../simulators/process/fair-timeouts.js";
-import "../../simulators/process/loopback-only.js";
 import "./property-seed.ts";
 import "./quick-limiter.ts";
 import "./remember-imports.ts";

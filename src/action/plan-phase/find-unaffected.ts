@@ -7,8 +7,8 @@ import type { RepositoryFiles, Revisions } from "../../desired/cluster/repositor
 import { editsCommands, mayBuildConfigs } from "../../desired/config/build-scripts.ts";
 import { desireStates } from "../../desired/layouts/desire-nodes.ts";
 import { clusterAt } from "../../desired/layouts/discover-nodes.ts";
+import { listSopsFiles } from "../../desired/layouts/list-sops-files.ts";
 import { readSettings } from "../../desired/settings/read-settings.ts";
-import { listSopsFiles } from "../../desired/sops/list-sops-files.ts";
 import { type OtherInputs, readFileChanges } from "../../diff/files/read-file-changes.ts";
 import { listPlaceholders } from "../../plan/offline/compare-with-base.ts";
 import { findUnevaluated } from "../../plan/offline/find-unevaluated.ts";

@@ -1,4 +1,5 @@
 import { compareKubernetes } from "../../diff/compare-kubernetes.ts";
+import { desiredKubernetesVersion } from "../../diff/desired-kubernetes-version.ts";
 import { withoutAbsent } from "../../health/absent-workers.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import { runningComponents } from "../../health/kubernetes-objects.ts";
@@ -6,7 +7,6 @@ import { UserError } from "../../shared/errors.ts";
 import { atLeast } from "../../talos/images/talos-version.ts";
 import { describeOption } from "../../talos/kubernetes/read-options.ts";
 import type { PlanInputs } from "../engine/planning/executable-plan.ts";
-import { desiredKubernetesVersion } from "../upgrade-kubernetes/desired-version.ts";
 import { lowestVersion } from "../upgrade-kubernetes/plan-kubernetes.ts";
 import type { NodeDrift } from "./node-goal.ts";
 

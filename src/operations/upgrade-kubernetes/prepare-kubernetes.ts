@@ -5,6 +5,7 @@ import type { OperationCommandOf } from "../../chatops/command.ts";
 import type { Node } from "../../desired/cluster/cluster.ts";
 import { hasConfigs } from "../../desired/cluster/require-configs.ts";
 import { builtOf, type DesiredResult, desireStates } from "../../desired/layouts/desire-nodes.ts";
+import { desiredKubernetesVersion } from "../../diff/desired-kubernetes-version.ts";
 import { withoutAbsent } from "../../health/absent-workers.ts";
 import { errorsOf, type GateFinding } from "../../health/gate.ts";
 import { gateKubernetesApi } from "../../health/gates/gate-kubernetes.ts";
@@ -27,7 +28,6 @@ import { pollCluster } from "../execution/poll-cluster.ts";
 import { toGateResult } from "../rules/evaluate-gates.ts";
 import { obstacleOf, tolerateTransientErrors } from "../rules/obstacles.ts";
 import { isWritten } from "../state/object-change.ts";
-import { desiredKubernetesVersion } from "./desired-version.ts";
 import { checkRemoved, gateUpgrade } from "./gate-upgrade.ts";
 import { listObjects, sourceOfUpgrade } from "./list-objects.ts";
 import {

@@ -1,6 +1,6 @@
-import { configsOf, type DesiredResult } from "../layouts/desire-nodes.ts";
 import { collectReferences } from "../secrets/resolve-secrets.ts";
-import { parseSopsPlace } from "./sops-place.ts";
+import { parseSopsPlace } from "../sops/sops-place.ts";
+import { configsOf, type DesiredResult } from "./desire-nodes.ts";
 
 /** Lists the SOPS files that the configs refer to. Rendering doesn't read them. */
 export function listSopsFiles(results: readonly DesiredResult[]): readonly string[] {

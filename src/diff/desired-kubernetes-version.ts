@@ -1,8 +1,8 @@
-import { type DesiredState, hasConfig } from "../../desired/config/desired-node.ts";
-import { componentsOf, readVersion } from "../../diff/compare-kubernetes.ts";
-import { UserError } from "../../shared/errors.ts";
-import { imagePlace } from "../../talos/images/kubernetes-images.ts";
-import { parseTalosVersion } from "../../talos/images/talos-version.ts";
+import { type DesiredState, hasConfig } from "../desired/config/desired-node.ts";
+import { UserError } from "../shared/errors.ts";
+import { imagePlace } from "../talos/images/kubernetes-images.ts";
+import { parseTalosVersion } from "../talos/images/talos-version.ts";
+import { componentsOf, readVersion } from "./compare-kubernetes.ts";
 
 /**
  * Reads the Kubernetes version from the file in `versions.kubernetes`, or from the desired configs.
