@@ -50,14 +50,17 @@ var maxLength = 500;
 var markup = /~~.*?~~|[`*\u201c\u201d]|(?<!\w)_+|_+(?!\w)|<\/?(?:code|b|strong|em|i|kbd|p|div)>/gi;
 var mentions = /^(?:\s*@[\w/[\]-]+[,:]?)*\s*(?:please,? +)?/i;
 var foreignText = /^(?:\s*(?:>|[-+*] )| {4}|\t)/;
-var describingVerbs = "stops|aborts|cancels|ends|finishes|works|fails|means|leaves|lets|takes|seems|waits|makes";
+var describingVerbs = "stops|aborts|cancels|discards|ends|finishes|means|leaves|lets|releases";
+var ambiguousVerbs = "works|fails|takes|seems|waits|makes";
 var otherVerbs = "is|was|does|did|has|had|will|won|would|can|cannot|could|should|may|might|must|stopped|worked|failed";
+var adverb = "(?:(?:[a-z]+ly|just|also|always|never|still) +)?";
 var sentence = new RegExp(
   [
     String.raw`^(?:['\u2019]s|\s*\?)`,
-    String.raw`^\s*[:\u2014\u2013-]?\s+(?:(?:[a-z]+ly|just|also|always|never|still) +)?(?:${describingVerbs})\b`,
+    String.raw`^\s*[:\u2014\u2013-]?\s+${adverb}(?:${describingVerbs})\b`,
+    String.raw`^\s+${adverb}(?:${ambiguousVerbs})\b`,
     String.raw`^\s+(?:${otherVerbs})(?:n?['\u2019]t)?\b`,
-    String.raw`^\s+(?:if|when|in case|on a)\b`
+    String.raw`^\s+(?:if|when|in case|on a|or +/talos)\b`
   ].join("|"),
   "i"
 );

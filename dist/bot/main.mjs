@@ -3915,9 +3915,6 @@ function riskOf(command2) {
   if ("confirm" in command2 && command2.confirm !== void 0) return "destroy";
   return risks.get(command2.name) ?? "destroy";
 }
-function installsMachines({ name: name2 }) {
-  return entries[name2].installsMachines === true;
-}
 function selectorsOf(command2) {
   if ("nodes" in command2) return command2.nodes;
   return "node" in command2 && command2.node !== void 0 ? [command2.node] : [];
@@ -41491,14 +41488,17 @@ var maxLength2 = 500;
 var markup = /~~.*?~~|[`*\u201c\u201d]|(?<!\w)_+|_+(?!\w)|<\/?(?:code|b|strong|em|i|kbd|p|div)>/gi;
 var mentions = /^(?:\s*@[\w/[\]-]+[,:]?)*\s*(?:please,? +)?/i;
 var foreignText = /^(?:\s*(?:>|[-+*] )| {4}|\t)/;
-var describingVerbs = "stops|aborts|cancels|ends|finishes|works|fails|means|leaves|lets|takes|seems|waits|makes";
+var describingVerbs = "stops|aborts|cancels|discards|ends|finishes|means|leaves|lets|releases";
+var ambiguousVerbs = "works|fails|takes|seems|waits|makes";
 var otherVerbs = "is|was|does|did|has|had|will|won|would|can|cannot|could|should|may|might|must|stopped|worked|failed";
+var adverb = "(?:(?:[a-z]+ly|just|also|always|never|still) +)?";
 var sentence = new RegExp(
   [
     String.raw`^(?:['\u2019]s|\s*\?)`,
-    String.raw`^\s*[:\u2014\u2013-]?\s+(?:(?:[a-z]+ly|just|also|always|never|still) +)?(?:${describingVerbs})\b`,
+    String.raw`^\s*[:\u2014\u2013-]?\s+${adverb}(?:${describingVerbs})\b`,
+    String.raw`^\s+${adverb}(?:${ambiguousVerbs})\b`,
     String.raw`^\s+(?:${otherVerbs})(?:n?['\u2019]t)?\b`,
-    String.raw`^\s+(?:if|when|in case|on a)\b`
+    String.raw`^\s+(?:if|when|in case|on a|or +/talos)\b`
   ].join("|"),
   "i"
 );
@@ -41726,8 +41726,8 @@ function spellsSubcommand(typed, name2) {
   return subcommand !== void 0 && (typed.startsWith(name2) || typed.startsWith(subcommand));
 }
 var impacts = { nothing: 0, nodes: 1, cluster: 2, data: 3 };
-function impactOf({ name: name2, risk = "read", changesAllNodes, installsMachines: installsMachines2 }) {
-  if (risk === "destroy" || installsMachines2) return impacts.data;
+function impactOf({ name: name2, risk = "read", changesAllNodes, installsMachines }) {
+  if (risk === "destroy" || installsMachines) return impacts.data;
   if (changesAllNodes || name2 === "sync") return impacts.cluster;
   const changesNothing = risk === "read" || risk === "none" || name2 === "etcd snapshot";
   return changesNothing ? impacts.nothing : impacts.nodes;
@@ -41994,11 +41994,12 @@ function readFields(spec, words, nameSpan) {
 }
 function readCommit({ name: name2, usesCommit }, [word2, second]) {
   if (word2 === void 0) return {};
-  if (!usesCommit)
+  const isPlanId = /^@plan-[0-9a-f]{12}$/.test(word2.text);
+  if (!usesCommit && !(isPlanId && name2 === "continue"))
     throw new ParseError("argument_surplus", `${name2} doesn't accept a commit`, word2, { hint: "Remove it." });
   if (second !== void 0) throw new ParseError("argument_surplus", "A command takes only one commit", second);
   if (/^@[0-9a-f]{7,64}$/i.test(word2.text)) return { commit: word2.text.slice(1).toLowerCase() };
-  if (/^@plan-[0-9a-f]{12}$/.test(word2.text)) return { planId: word2.text.slice("@plan-".length) };
+  if (isPlanId) return { planId: word2.text.slice("@plan-".length) };
   const hint = "Write @ and at least 7 characters of the SHA, such as @3f9a1c2.";
   throw new ParseError("value_invalid", "This isn't a commit SHA", word2, { hint });
 }
@@ -45052,6 +45053,12 @@ function isReadable(text2) {
   return text2 !== "" && !/[^\P{C}\s]/u.test(text2);
 }
 
+// src/diff/redaction/split-hostname.ts
+function splitHostname(name2) {
+  const [hostname = "", ...domain] = /^[\d.]+$/.test(name2) ? [name2] : name2.split(".");
+  return { hostname, domain: domain.join(".") };
+}
+
 // src/diff/redaction/known-secrets.ts
 var minSearchLength = 6;
 var maxCachedTexts = 1e3;
@@ -45128,7 +45135,7 @@ var KnownSecrets = class {
   }
   /** Redacts a resolved hostname like a name, unless Git has it. Talos and Kubernetes show it without its domain. */
   addHostname(value) {
-    const hostname = /^[\d.]+$/.test(value) ? value : value.replace(/\..*/s, "");
+    const { hostname } = splitHostname(value);
     if (this.hostnames.has(hostname) || this.sources.visibleTexts.has(hostname)) return;
     const find = createNameFinder([hostname]);
     if ([...this.sources.trustedTexts].some((text2) => text2.includes(hostname) && find(text2).length > 0)) return;
@@ -46125,6 +46132,1098 @@ init_command_table();
 // src/health/require-consent.ts
 init_consents();
 
+// src/diff/digest-plan.ts
+var import_node_crypto5 = __toESM(require_node_crypto(), 1);
+
+// src/diff/install-record.ts
+var import_node_crypto4 = __toESM(require_node_crypto(), 1);
+
+// src/health/gate-codes/bootstrap-codes.ts
+var bootstrapCodes = {
+  helm_unusable: {
+    isSurprise: false,
+    areas: [],
+    severity: "error",
+    when: "helm or helmfile is missing or too old",
+    fix: "[Install them](../guides/bootstrap.md#install-helm-and-helmfile)."
+  },
+  kustomize_missing: {
+    isSurprise: false,
+    areas: [],
+    severity: "error",
+    when: "a resource is a kustomization, and neither kustomize nor kubectl is installed",
+    fix: "Install one of them."
+  },
+  bootstrap_variable_unset: {
+    isSurprise: false,
+    areas: [],
+    severity: "warning",
+    when: "a helmfile reads an environment variable that has no value and no default",
+    fix: "Add it to `bootstrap.variables`."
+  },
+  bootstrap_file_unused: {
+    isSurprise: false,
+    areas: [],
+    severity: "warning",
+    when: "no stage uses an object, a kustomization or a helmfile in the bootstrap folder",
+    fix: "Add it to the [settings](settings.md#bootstrap), or apply it manually."
+  },
+  bootstrap_step_missing: {
+    isSurprise: false,
+    areas: [],
+    severity: "warning",
+    when: "a bootstrap recipe [changes the cluster in another way](../guides/bootstrap.md#migrate-from-a-bootstrap-script)",
+    fix: "Run that step manually."
+  },
+  other_base: {
+    isSurprise: true,
+    areas: [],
+    severity: "warning",
+    when: "the pull request is based on a branch other than the default branch",
+    fix: "Read the plan's diff. The pull request's files don't show the changes of that branch."
+  },
+  default_branch_used: {
+    isSurprise: true,
+    areas: [],
+    severity: "warning",
+    when: "the command is in a pull request, whose configs, addresses, resources and helmfiles are ignored",
+    fix: "Merge changes to them first."
+  },
+  namespace_incomplete: {
+    isSurprise: false,
+    areas: [],
+    severity: "warning",
+    when: "a folder has no Namespace, or it needs a kustomize feature that isn't supported",
+    fix: "If it is needed before Flux runs, add it to the [resources](../guides/bootstrap.md#resources)."
+  }
+};
+
+// src/health/gate-codes/check-codes.ts
+var checkCodes = {
+  check_false: {
+    isSurprise: false,
+    areas: ["checks"],
+    severity: "error in `health`; an operation [waits](../guides/checks.md)",
+    when: "the expression is false for an object, or a change has [made replicated storage worse](../guides/storage.md#changes-without-a-reboot)",
+    fix: "Repair the object. The message shows its values."
+  },
+  check_error: {
+    isSurprise: false,
+    areas: ["checks"],
+    severity: "error in `health`; an operation [waits](../guides/checks.md)",
+    when: "the expression can't be evaluated, or a change is waiting for a current status of the storage",
+    fix: "Use `has(\u2026)` for a field that may be missing. For an outdated status, check the storage's operator."
+  },
+  check_matches_nothing: {
+    isSurprise: false,
+    areas: ["checks"],
+    severity: "error in `health`; an operation [waits](../guides/checks.md)",
+    when: "no object matches",
+    fix: "Compare the kind, name, namespace and labels with the cluster. To let the check pass without objects, set `allowEmpty`."
+  },
+  check_not_run: {
+    isSurprise: false,
+    areas: ["checks"],
+    severity: "warning in `health`; an operation [waits](../guides/checks.md#check-with-a-job)",
+    when: "a check Job has no result. `health` only reads, so it never runs one",
+    fix: "If an operation pauses, fix what prevents the pod from starting."
+  },
+  check_still_false: {
+    isSurprise: false,
+    areas: ["checks"],
+    severity: "warning at the end of an operation",
+    when: "a check starts failing [after the last node](../guides/checks.md#after-the-last-node)",
+    fix: "Repair the object. If a commit is the cause, revert it and run `sync`."
+  },
+  job_due: {
+    isSurprise: false,
+    areas: ["checks"],
+    severity: "error in `health`; a warning while the operation runs",
+    when: "the `after` Jobs haven't run yet",
+    fix: "Run `continue`."
+  },
+  job_invalid: {
+    isSurprise: false,
+    areas: [],
+    severity: "error",
+    when: "a Job's file is missing, or isn't one `batch/v1` Job with a name and a namespace",
+    fix: "Fix the file on the default branch."
+  },
+  job_skipped: {
+    isSurprise: true,
+    areas: [],
+    severity: "warning",
+    when: "`--allow no-hooks` or `--allow failing-checks` skips a Job, or the operation drops an `after` Job that is still due",
+    fix: "Run the Job manually if you need it."
+  }
+};
+
+// src/health/gate-codes/config-codes.ts
+var configCodes = {
+  change_not_verified: {
+    isSurprise: false,
+    areas: [],
+    severity: "info",
+    when: "Talos [doesn't show](verification.md) whether a changed field works, such as a logging destination",
+    fix: "Test the change manually."
+  },
+  config_not_in_effect: {
+    isSurprise: true,
+    areas: ["nodes"],
+    severity: "warning",
+    when: "a node doesn't run its stored config. A plan reports it if the node may not come back from its reboot, or if the change depends on the failing controller",
+    fix: "Fix the config, and run `sync`."
+  },
+  effect_unreadable: {
+    isSurprise: false,
+    areas: ["nodes"],
+    severity: "warning",
+    when: "a node doesn't show whether its config is in effect",
+    fix: "Run the command again."
+  },
+  dangerous_change: {
+    isSurprise: false,
+    areas: [],
+    severity: "error",
+    when: "the plan has a [dangerous change](../guides/commands.md)",
+    fix: "Revert it, or add the `--allow` flag shown in the error."
+  },
+  grants_access: {
+    isSurprise: false,
+    areas: [],
+    severity: "warning",
+    when: "a change [grants access](consents.md#changes-that-grant-access) to another host or user",
+    fix: "Check the host or the secret before you approve."
+  },
+  config_invalid: {
+    isSurprise: false,
+    areas: [],
+    severity: "error",
+    when: "a node's config is invalid, or its role or address is unknown",
+    fix: "Run `talos-chatops validate`."
+  },
+  reboot_needed: {
+    isSurprise: false,
+    areas: [],
+    severity: "error; warning from Talos 1.14",
+    when: "the change needs a reboot, but the mode is `no-reboot` or `try`",
+    fix: "Use `--mode auto`."
+  },
+  staged_config: {
+    isSurprise: true,
+    areas: [],
+    severity: "warning",
+    when: "the reboot would activate a staged config",
+    fix: "Run `diff` first.",
+    otherCases: [
+      {
+        severity: "error",
+        when: "`apply --mode try` or `upgrade-k8s` finds a staged config, or a config in Talos' try mode",
+        fix: "Wait until Talos restores the previous config, or run a plain `apply`."
+      },
+      {
+        severity: "error",
+        when: "`sync` would change a node with a staged config, and Git has only versions",
+        fix: "Run `reboot` for that node first."
+      }
+    ]
+  }
+};
+
+// src/health/gate-codes/credential-codes.ts
+var credentialCodes = {
+  credential_role: {
+    isSurprise: false,
+    areas: ["access"],
+    severity: "error",
+    when: "the talosconfig doesn't have the role that the command requires",
+    fix: "Use a talosconfig with that role."
+  },
+  credential_expiring: {
+    isSurprise: false,
+    areas: ["access"],
+    severity: "warning",
+    when: "its certificate expires in less than 30 days",
+    fix: "[Renew it](../guides/maintenance.md)."
+  },
+  virtual_ip_endpoint: {
+    isSurprise: false,
+    areas: ["access"],
+    severity: "warning in `health` and `doctor`",
+    when: "one of its endpoints is the cluster's virtual IP",
+    fix: "Use the addresses of the control plane nodes."
+  }
+};
+
+// src/health/gate-codes/etcd-codes.ts
+var etcdCodes = {
+  etcd_quorum: {
+    isSurprise: false,
+    areas: ["etcd"],
+    severity: "error",
+    when: "too few voting members are healthy, now or without this node",
+    fix: "Bring the other members back.",
+    otherCases: [
+      {
+        severity: "warning",
+        when: "the members left after a `reset` can't survive a failure",
+        fix: "Replace the node soon."
+      }
+    ]
+  },
+  etcd_two_members: {
+    isSurprise: false,
+    areas: ["etcd"],
+    severity: "error",
+    when: "etcd has two voting members, and one would go down",
+    fix: "Add a third control plane node."
+  },
+  downtime_not_accepted: {
+    isSurprise: false,
+    areas: [],
+    severity: "error; info if you have accepted it",
+    when: "the only control plane node would go down",
+    fix: "Add `--accept-downtime`."
+  },
+  etcd_degraded: {
+    isSurprise: false,
+    areas: ["etcd"],
+    severity: "error, only in reports such as `health`",
+    when: "a member is unhealthy, but the quorum holds",
+    fix: "[Repair](../guides/recovery.md#repair-an-etcd-member) or [replace](../guides/recovery.md#replace-a-failed-node) it before you change another control plane node."
+  },
+  etcd_quorum_lost: {
+    isSurprise: false,
+    areas: ["etcd"],
+    severity: "error",
+    when: "etcd has lost its quorum",
+    fix: "Run `etcd snapshot` **before you restart a surviving node**."
+  },
+  etcd_no_leader: {
+    isSurprise: false,
+    areas: ["etcd"],
+    severity: "error",
+    when: "enough members are running, but there is no leader",
+    fix: "Try again, then check the network between them."
+  },
+  etcd_not_bootstrapped: {
+    isSurprise: false,
+    areas: ["etcd"],
+    severity: "error",
+    when: "the control plane nodes are waiting to be bootstrapped",
+    fix: "For a new cluster, run `bootstrap`. For an existing cluster, run `restore`."
+  },
+  etcd_split: {
+    isSurprise: false,
+    areas: ["etcd"],
+    severity: "error",
+    when: "the nodes run separate etcd clusters",
+    fix: "Choose the cluster to keep. Wipe `EPHEMERAL` on the other nodes."
+  },
+  etcd_foreign_member: {
+    isSurprise: false,
+    areas: ["etcd"],
+    severity: "error",
+    when: "a node has another cluster's data, or was removed from this one",
+    fix: "Check that the other members have your data. Save that node's local volumes, then wipe its `EPHEMERAL` (or `ETCD`) partition with `talosctl reset --system-labels-to-wipe EPHEMERAL --graceful=false --reboot`."
+  },
+  etcd_members_differ: {
+    isSurprise: false,
+    areas: ["etcd"],
+    severity: "error",
+    when: "the nodes disagree about the members or the leader",
+    fix: "Try again in a few seconds."
+  },
+  etcd_members_unexpected: {
+    isSurprise: false,
+    areas: ["etcd"],
+    severity: "error",
+    when: "the members don't match the control plane nodes",
+    fix: "Wait for new nodes to join. Remove members whose nodes no longer exist."
+  },
+  etcd_learner: {
+    isSurprise: false,
+    areas: ["etcd"],
+    severity: "error",
+    when: "a member is joining and doesn't vote yet",
+    fix: "Wait until Talos promotes it."
+  },
+  etcd_alarm: {
+    isSurprise: false,
+    areas: ["etcd"],
+    severity: "error",
+    when: "etcd has raised an alarm",
+    fix: "`NOSPACE`: [defragment etcd](../guides/maintenance.md#if-etcd-is-out-of-space). `CORRUPT`: replace the member.",
+    otherCases: [
+      {
+        severity: "warning",
+        when: "`etcd defrag` finds the `NOSPACE` alarm",
+        fix: "No action required. The operation disarms it at the end."
+      }
+    ]
+  },
+  etcd_fragmented: {
+    isSurprise: false,
+    areas: ["etcd"],
+    severity: "warning, only in reports such as `health`",
+    when: "much of a member's database is unused",
+    fix: "[Defragment etcd](../guides/maintenance.md)."
+  },
+  etcd_lag: {
+    isSurprise: false,
+    areas: ["etcd"],
+    severity: "error",
+    when: "a member is over 5,000 entries behind, or has over 1,000 left to apply",
+    fix: "Wait. If it doesn't catch up, check for a slow disk."
+  },
+  snapshot_refused: {
+    isSurprise: false,
+    areas: [],
+    severity: "error; info if the approved job may have access to the missing secret",
+    when: "the plan's snapshot would be unencrypted in a public repository, a key is missing, or the snapshot to restore is damaged",
+    fix: "See [Snapshots](../guides/snapshots.md)."
+  },
+  snapshot_outdated: {
+    isSurprise: true,
+    areas: [],
+    severity: "warning",
+    when: "`latest` is more than 30 hours old, or skips newer files without a valid signature",
+    fix: "Look for a newer snapshot, and specify it by name."
+  },
+  snapshot_unsigned: {
+    isSurprise: true,
+    areas: [],
+    severity: "warning",
+    when: "the snapshot to restore has no [signature](../guides/snapshots.md#signatures) of this cluster",
+    fix: "Check where it comes from."
+  },
+  etcd_unreadable: {
+    isSurprise: false,
+    areas: ["etcd"],
+    severity: "error",
+    when: "etcd's state can't be read",
+    fix: "Check the connection to the control plane nodes, and `talosctl logs etcd`."
+  }
+};
+
+// src/health/gate-codes/image-codes.ts
+var imageCodes = {
+  version_path: {
+    isSurprise: false,
+    areas: [],
+    severity: "error",
+    when: "the upgrade skips a minor Talos version, or the installer would refuse the node",
+    fix: "Upgrade one minor version at a time.",
+    otherCases: [
+      {
+        severity: "error",
+        when: "the desired version is older than the live one, and doesn't undo the node's last upgrade",
+        fix: "If Git is behind, commit the running version. To downgrade, check that the older version supports your config, and add `--allow downgrade`."
+      }
+    ]
+  },
+  image_missing: {
+    isSurprise: false,
+    areas: [],
+    severity: "error",
+    when: "the registry doesn't have the image and can't build it",
+    fix: "Check the version and the schematic."
+  },
+  schematic_new: {
+    isSurprise: false,
+    isAdvice: true,
+    areas: [],
+    severity: "warning",
+    when: "the Image Factory has no image for a schematic that no node runs yet",
+    fix: "Check that the schematic contains no secrets. The approved operation submits it."
+  },
+  release_changes: {
+    isSurprise: true,
+    areas: [],
+    severity: "warning",
+    when: "a new minor version of Talos changes a default or an extension that the node uses",
+    fix: "Prepare for it before you approve."
+  },
+  version_unchecked: {
+    isSurprise: false,
+    areas: [],
+    severity: "warning",
+    when: "Talos or Kubernetes is [newer than talos-chatops](../internals/operations.md#newer-versions), or the versions of a skipped worker are unknown",
+    fix: "Check compatibility manually, or update talos-chatops."
+  },
+  image_unverified: {
+    isSurprise: false,
+    areas: [],
+    severity: "warning; info for the extensions of a custom installer",
+    when: "the registry is unreachable or is only queried after approval, or a [custom installer](../internals/operations.md#custom-installers) can't be checked in advance",
+    fix: "Check that the nodes can pull the image."
+  },
+  schematic_drops_extensions: {
+    isSurprise: false,
+    areas: [],
+    severity: "error",
+    when: "the new image is missing extensions that the node runs, or its extensions are unknown. If the repository has only the id of the schematic, the Image Factory in the settings is asked for them",
+    fix: "Add them to the schematic. To drop them, add `--allow extensions`."
+  },
+  staged_upgrade: {
+    isSurprise: true,
+    areas: [],
+    severity: "warning",
+    when: "the reboot would start a staged upgrade. It is an error if `--stage` would install a second time",
+    fix: "Run `sync`. It [verifies or discards](../internals/operations.md#boot-entries) the upgrade."
+  },
+  change_not_active: {
+    isSurprise: false,
+    areas: [],
+    severity: "warning",
+    when: "the config is applied, but a change [needs more](../guides/sync.md#when-a-change-takes-effect) to take effect",
+    fix: "Follow the hint."
+  },
+  version_kept: {
+    isSurprise: false,
+    areas: [],
+    severity: "warning",
+    when: "a machine joins with a Talos version that isn't the desired one",
+    fix: "Run `sync` after the node joins."
+  },
+  rollback_unsafe: {
+    isSurprise: false,
+    areas: [],
+    severity: "error",
+    when: "the other boot entry failed, was rolled back, is unfinished, or can't read the config or etcd's data",
+    fix: "Run `upgrade` or `sync` with the version that you need."
+  },
+  meta_full: {
+    isSurprise: false,
+    areas: [],
+    severity: "error",
+    when: "other tools use the META keys `0x0c` to `0x0e`, so an install can't be recorded",
+    fix: "List them with `talosctl get meta`, and delete one that no tool needs."
+  },
+  fallback_lost: {
+    isSurprise: false,
+    areas: [],
+    severity: "error",
+    when: "the node hasn't been ready since its last upgrade, and an install would delete the previous Talos version",
+    fix: "Run `rollback` first, or add `--allow lose-fallback`."
+  },
+  secure_boot_installer: {
+    isSurprise: false,
+    areas: [],
+    severity: "error; warning if the node already runs a custom installer",
+    when: "only one of the node and the installer uses Secure Boot, or the signature is unknown",
+    fix: "Use the matching installer, or add `--allow hardware`."
+  }
+};
+
+// src/health/gate-codes/kubernetes-codes.ts
+var kubernetesCodes = {
+  kubernetes_unreadable: {
+    isSurprise: false,
+    areas: ["Kubernetes"],
+    severity: "error",
+    when: "the API is unreachable",
+    fix: "Restore the API, or [revert the change](../internals/operations.md#repair-a-bad-change) that broke it."
+  },
+  leader_election: {
+    isSurprise: false,
+    areas: [],
+    severity: "info",
+    when: "a changed controller manager or scheduler [has to lead once](verification.md#a-controller-manager-or-scheduler-has-to-lead)",
+    fix: "Expect a few pauses of 15 seconds in their work."
+  },
+  kubernetes_api_restart: {
+    isSurprise: false,
+    areas: ["Kubernetes"],
+    severity: "info",
+    when: "a config or a Kubernetes upgrade restarts the only API server. A change of the scheduler does that too",
+    fix: "Expect the API to be unavailable for a few minutes."
+  },
+  budget_blocks_drain: {
+    isSurprise: false,
+    isAdvice: true,
+    areas: ["Kubernetes"],
+    severity: "warning",
+    when: "a PodDisruptionBudget allows no eviction, and no known operator will lift it",
+    fix: "Add a replica, or allow one disruption. If the budget guards no replicated data, you can [delete the pod](../internals/operations.md#get-past-a-budget) with `--drain-delete`.",
+    otherCases: [
+      {
+        severity: "error",
+        when: "a pod has several budgets, so it can never be evicted",
+        fix: "Make sure that only one budget selects the pod."
+      },
+      {
+        severity: "error",
+        when: "a budget blocks the drain of the only node",
+        fix: "Disable the budget, or [bypass it](../internals/operations.md#get-past-a-budget)."
+      }
+    ]
+  },
+  kubernetes_version: {
+    isSurprise: false,
+    areas: ["Kubernetes"],
+    severity: "error",
+    when: "Talos doesn't support the version, or `upgrade-k8s` would skip or downgrade a minor version",
+    fix: "Upgrade in steps that both support."
+  },
+  drain_deletes_pods: {
+    isSurprise: false,
+    areas: [],
+    severity: "info",
+    when: "pods match `--drain-delete` or `operations.drainDelete`, or serve copies that `--allow last-copy` accepts",
+    fix: "Check that these pods may be down until they start again."
+  },
+  drain_loses_data: {
+    isSurprise: true,
+    areas: [],
+    severity: "warning; info for an `emptyDir`",
+    when: "the drain evicts pods that have no controller, or an `emptyDir`",
+    fix: "Back up any data that you need first."
+  },
+  drain_without_target: {
+    isSurprise: false,
+    areas: [],
+    severity: "error; an operation [waits](verification.md)",
+    when: "the other nodes that would take the node's pods are unhealthy or cordoned, or this operation has tainted them",
+    fix: "Fix those nodes. If no budget guards data, you can add `--no-drain`."
+  },
+  drain_skipped: {
+    isSurprise: false,
+    areas: [],
+    severity: "info",
+    when: "pods go down with their node, because of a flag or a setting",
+    fix: "See [The drain](../internals/operations.md#the-drain)."
+  },
+  manifest_kept: {
+    isSurprise: false,
+    areas: [],
+    severity: "error or warning",
+    when: "an object differs from the bootstrap manifests, but isn't written; an error if kube-proxy would keep its old version",
+    fix: "See [Bootstrap manifests](../internals/operations.md#bootstrap-manifests)."
+  },
+  kubernetes_change: {
+    isSurprise: false,
+    areas: ["Kubernetes"],
+    severity: "error or warning",
+    when: "`apply` would change a Kubernetes version, or `sync` on some nodes leaves it unchanged",
+    fix: "See [Kubernetes versions](../internals/operations.md#kubernetes-versions)."
+  },
+  kubernetes_skew: {
+    isSurprise: false,
+    areas: ["nodes", "Kubernetes"],
+    severity: "error",
+    when: "in a report, a component breaks the [version skew policy](https://kubernetes.io/releases/version-skew-policy/); in a plan, a skipped worker would",
+    fix: "Run `upgrade-k8s`, or sync that worker first."
+  },
+  kubernetes_nodes_differ: {
+    isSurprise: false,
+    areas: ["Kubernetes"],
+    severity: "error; warning for workers",
+    when: "`upgrade-k8s` finds different nodes in Kubernetes and in the settings",
+    fix: "Update the settings, or remove the node."
+  },
+  kubernetes_removed_feature: {
+    isSurprise: false,
+    areas: ["Kubernetes"],
+    severity: "error",
+    when: "the new version removes or locks a flag, feature gate, admission plugin or API that you use",
+    fix: "Remove or migrate it."
+  },
+  repository_behind: {
+    isSurprise: false,
+    areas: [],
+    severity: "warning",
+    when: "`upgrade-k8s` finds the old version in the repository",
+    fix: "Commit the lines that the result shows."
+  }
+};
+
+// src/health/gate-codes/machine-codes.ts
+var machineCodes = {
+  machine_not_found: {
+    isSurprise: false,
+    areas: [],
+    severity: "error",
+    when: "no machine is reachable at a node's address, or it has the config of another cluster",
+    fix: "Boot it from the Talos ISO. Set `maintenanceAddresses` if DHCP gave it another address."
+  },
+  machine_too_old: {
+    isSurprise: false,
+    areas: [],
+    severity: "error",
+    when: "a machine in maintenance mode has booted a Talos version that is too old for its config",
+    fix: "Boot it from the ISO that `download-image` provides."
+  },
+  machine_unverified: {
+    isSurprise: true,
+    isAdvice: true,
+    areas: [],
+    severity: "warning",
+    when: "a machine in maintenance mode will receive the cluster's secrets",
+    fix: "Compare the address and the fingerprint with its console."
+  },
+  disk_not_found: {
+    isSurprise: false,
+    areas: [],
+    severity: "error",
+    when: "the config selects none of the machine's disks, or Talos hasn't read the disk yet",
+    fix: "Select one of the listed disks in `machine.install`."
+  },
+  disk_ambiguous: {
+    isSurprise: true,
+    areas: [],
+    severity: "warning",
+    when: "the config selects several disks",
+    fix: "Select the disk by its serial number."
+  },
+  disk_not_empty: {
+    isSurprise: true,
+    areas: [],
+    severity: "error",
+    when: "`join` finds partitions on the install disk. It is a warning if old etcd data may be left there",
+    fix: "Add `--confirm <node>`, or wipe the disk."
+  },
+  node_still_running: {
+    isSurprise: false,
+    areas: ["nodes"],
+    severity: "error",
+    when: "the machine to replace is still reachable, or Kubernetes reports it as Ready",
+    fix: "Power it off and wait a minute, or use `reset`."
+  },
+  etcd_old_member: {
+    isSurprise: false,
+    areas: ["etcd"],
+    severity: "error",
+    when: "`join` finds an etcd member of an earlier machine",
+    fix: "Use `replace`."
+  },
+  etcd_has_quorum: {
+    isSurprise: false,
+    areas: ["etcd"],
+    severity: "error",
+    when: "`restore` finds a working etcd",
+    fix: "Use `replace` for a dead node. See [Recovery](../guides/recovery.md)."
+  },
+  runner_in_cluster: {
+    isSurprise: false,
+    areas: [],
+    severity: "error",
+    when: "`restore` or `reset-cluster` would wipe the runner's node. It is a warning if another command would take down the only node, with the runner on it",
+    fix: "Use a terminal, or a runner outside the cluster."
+  }
+};
+
+// src/health/gate-codes/node-codes.ts
+var nodeCodes = {
+  node_unreachable: {
+    isSurprise: false,
+    areas: ["nodes"],
+    severity: "error",
+    when: "a node is unreachable, or is in maintenance mode",
+    fix: "Check its power, address and config, or [exclude the worker](../guides/fleets.md#exclude-a-worker)."
+  },
+  node_off: {
+    isSurprise: false,
+    areas: ["nodes"],
+    severity: "warning",
+    when: "a worker in `operations.mayBeOff` is off, and is skipped",
+    fix: "Sync again when the worker is back online."
+  },
+  plan_outdated: {
+    isSurprise: false,
+    areas: [],
+    severity: "error",
+    when: "the command ends with `@plan-\u2026`, and its changes or its surprises differ from that plan",
+    fix: "Read the new plan, and comment the command that it offers."
+  },
+  changed_by_hand: {
+    isSurprise: true,
+    isAdvice: true,
+    areas: [],
+    severity: "warning; error with `--yes`, unless the command ends with its `@plan-\u2026`",
+    when: "the plan replaces a value that talos-chatops [didn't apply to the node](../guides/sync.md#manual-changes)",
+    fix: "Commit the node's value, or run the command that the plan offers."
+  },
+  unexpected_change: {
+    isSurprise: true,
+    isAdvice: true,
+    areas: [],
+    severity: "warning, only without a reviewer",
+    when: "a command on GitHub makes a change that neither the command states nor its pull request makes",
+    fix: "Read the plan, and comment the command that it offers."
+  },
+  node_keeps_bad_change: {
+    isSurprise: true,
+    areas: ["nodes"],
+    severity: "error in `health`; warning in a `sync` that leaves the node unchanged",
+    when: "the node has a change that [failed on another node](../troubleshooting.md#a-change-was-rolled-back)",
+    fix: "Revert the commit, and run `sync`."
+  },
+  node_left_out: {
+    isSurprise: false,
+    areas: ["nodes"],
+    severity: "warning",
+    when: "a worker is excluded, or is new and in maintenance mode",
+    fix: "Sync it later, or run `join`."
+  },
+  workers_unavailable: {
+    isSurprise: false,
+    areas: [],
+    severity: "error",
+    when: "a worker would exceed [`maxUnavailable`](../guides/fleets.md#change-several-workers-at-once), or a worker in another zone is down",
+    fix: "Bring the other workers back, or exclude them."
+  },
+  topology_key_unknown: {
+    isSurprise: false,
+    areas: [],
+    severity: "warning",
+    when: "no Node has the label set in `operations.topologyKey`, so the workers are updated one at a time",
+    fix: "Correct the setting, or label the Nodes."
+  },
+  node_not_ready: {
+    isSurprise: false,
+    areas: ["nodes"],
+    severity: "error",
+    when: "Talos or Kubernetes reports that a node isn't ready",
+    fix: "Wait for it, or repair it first.",
+    otherCases: [
+      { severity: "info", when: "`continue` waits for a node that the operation has just rebooted", fix: "Nothing." }
+    ]
+  },
+  node_pressure: {
+    isSurprise: false,
+    areas: ["nodes"],
+    severity: "warning in `status` and `health`",
+    when: "a node is low on memory, disk space or process IDs",
+    fix: "Check the node's conditions with `kubectl describe node`."
+  },
+  node_degraded: {
+    isSurprise: false,
+    areas: ["nodes"],
+    severity: "warning",
+    when: "a DaemonSet's pod on the node is not ready. This doesn't block operations",
+    fix: "Look at the pod with `kubectl describe pod`."
+  },
+  pod_network_down: {
+    isSurprise: false,
+    areas: ["nodes"],
+    severity: "error in `health`; warning in a plan",
+    when: "the pod of the node's network agent, such as Cilium, Flannel or kube-proxy, is not ready, so new pods can't work on the node",
+    fix: "Read that pod's log. If a change broke the agent, revert the commit and run `sync`."
+  },
+  apps_missing: {
+    isSurprise: false,
+    isAdvice: true,
+    areas: ["Kubernetes"],
+    severity: "error in `health`, warning in a plan",
+    when: "an unfinished operation has drained a node, and apps that were ready there aren't ready on any node",
+    fix: "Fix the apps, or revert the commit and run `sync`. To proceed without them, run `abort` and then the command."
+  },
+  revert_first: {
+    isSurprise: false,
+    areas: ["nodes"],
+    severity: "info",
+    when: "the plan restores the values that a failed operation replaced",
+    fix: "No action required. Other changes of the commit follow after the rollback."
+  },
+  revert_needs_reboot: {
+    isSurprise: false,
+    areas: ["nodes"],
+    severity: "error in `health`, warning in a plan",
+    when: "the node was rolled back, but Talos keeps a setting of the failed config, such as an MTU",
+    fix: "Run `reboot` for the node."
+  },
+  node_unverified: {
+    isSurprise: false,
+    areas: ["nodes"],
+    severity: "error in `health`; a warning while the sync waits for its window",
+    when: "an operation failed or paused on the node, and the node hasn't passed verification since",
+    fix: "Run `continue`, or revert the commit and run `sync`."
+  },
+  probe_failed: {
+    isSurprise: false,
+    areas: ["nodes"],
+    severity: "error or warning in `health`",
+    when: "a node runs, but fails a [probe](verification.md)",
+    fix: "Fix the reported problem, or revert the change that caused it."
+  },
+  probe_not_run: {
+    isSurprise: false,
+    areas: ["nodes"],
+    severity: "warning in `health`",
+    when: "a [probe](verification.md#if-a-probe-cant-run) can't run, such as without a route to a node's port 6443",
+    fix: "Give the runner the access described in the message."
+  },
+  pod_status_unreadable: {
+    isSurprise: false,
+    areas: ["nodes"],
+    severity: "warning",
+    when: "Talos can't ask the kubelet about the static pods, so their mirror pods in Kubernetes are used instead",
+    fix: "Approve the kubelet's serving certificate: see `kubectl get csr`."
+  },
+  services_unhealthy: {
+    isSurprise: false,
+    areas: ["nodes"],
+    severity: "error",
+    when: "an essential Talos service is unhealthy; other services give a warning",
+    fix: "Read `talosctl logs <service>`."
+  },
+  node_damaged: {
+    isSurprise: false,
+    areas: ["nodes"],
+    severity: "error",
+    when: "`sync` or `apply` would change healthy nodes, while an unhealthy node remains unchanged",
+    fix: "Revert the change that broke it. If it has another cause, add `--allow unhealthy-nodes`.",
+    otherCases: [
+      {
+        severity: "warning or info",
+        when: "the operation is a [repair](../internals/operations.md#repair-a-bad-change)",
+        fix: "Check which nodes reboot without a drain, or without waiting for your storage."
+      }
+    ]
+  },
+  partition_unknown: {
+    isSurprise: false,
+    areas: [],
+    severity: "error",
+    when: "a partition to wipe isn't on the node",
+    fix: "Use a label that the plan lists."
+  },
+  node_identity: {
+    isSurprise: false,
+    areas: ["nodes"],
+    severity: "error",
+    when: "another machine responds at the node's address, the address is the virtual IP, or a new machine would get another node's hostname",
+    fix: "Correct the address or the hostname."
+  },
+  node_role: {
+    isSurprise: false,
+    areas: ["nodes"],
+    severity: "error",
+    when: "the live node doesn't report the role that the repository gives it",
+    fix: "Correct the role or the address."
+  },
+  config_owner: {
+    isSurprise: true,
+    areas: [],
+    severity: "info; warning for a reset",
+    when: "an upgrade or a reset changes a cluster whose configs are managed by another tool",
+    fix: "Give that tool [the same versions](../guides/layouts.md#what-your-other-tool-sees)."
+  },
+  cordoned_by_other: {
+    isSurprise: false,
+    areas: ["nodes"],
+    severity: "warning",
+    when: "a node is already cordoned",
+    fix: "Run `continue` if an interrupted operation cordoned it."
+  },
+  platform_unsupported: {
+    isSurprise: false,
+    areas: [],
+    severity: "error",
+    when: "a node in a container would be rebooted, shut down, upgraded or reset",
+    fix: "Restart or replace the container."
+  },
+  powercycle_unsupported: {
+    isSurprise: false,
+    areas: [],
+    severity: "warning",
+    when: "you chose `powercycle`, but Talos may use kexec",
+    fix: "[Disable kexec](../internals/operations.md#reboot-mode)."
+  },
+  runner_place_unknown: {
+    isSurprise: false,
+    areas: [],
+    severity: "error; warning if only one node goes down",
+    when: "the runner is on an unknown node of the cluster",
+    fix: "[Set `NODE_NAME`](../guides/runners.md#if-the-runner-is-on-a-node-of-the-cluster)."
+  },
+  canary_unusable: {
+    isSurprise: false,
+    areas: [],
+    severity: "error",
+    when: "the node selected with `--canary` doesn't change, or its change can't be undone",
+    fix: "Choose [another first node](../guides/sync.md#try-one-node-first), or omit the flag."
+  },
+  order_skipped: {
+    isSurprise: true,
+    areas: [],
+    severity: "warning",
+    when: "a command applies a commit that the clusters under [`after`](../guides/fleets.md#staging-before-production) haven't passed",
+    fix: "Wait for the automatic sync, unless the change is urgent."
+  },
+  safeguard_off: {
+    isSurprise: false,
+    isAdvice: true,
+    areas: [],
+    severity: "warning",
+    when: "a flag of the command [disables a safeguard](consents.md#what-each-flag-disables)",
+    fix: "Only approve the plan if you accept the risk. Otherwise run the command without the flag."
+  },
+  outside_window: {
+    isSurprise: false,
+    areas: [],
+    severity: "info",
+    when: "`sync` has to wait for a [maintenance window](../guides/sync.md#maintenance-windows)",
+    fix: "Run `continue` in the window, or `sync --now`."
+  },
+  lock_held: {
+    isSurprise: false,
+    areas: [],
+    severity: "error",
+    when: "a user has locked the cluster",
+    fix: "Contact the lock holder, or run `unlock`.",
+    otherCases: [
+      {
+        severity: "warning",
+        when: "`etcd defrag --without-lock` finds a manual lock and the `NOSPACE` alarm",
+        fix: "Contact the lock holder first. The operation runs anyway, because the lock can't be released until the alarm is cleared."
+      }
+    ]
+  },
+  lock_unavailable: {
+    isSurprise: false,
+    areas: [],
+    severity: "error; warning for a repair",
+    when: "the Kubernetes API, which stores the lock, is unreachable, or etcd is [out of space](../guides/maintenance.md#if-etcd-is-out-of-space)",
+    fix: "Check the connection. See [Repair](../internals/operations.md#repair-a-bad-change)."
+  },
+  records_newer: {
+    isSurprise: false,
+    areas: [],
+    severity: "warning",
+    when: "a newer release of talos-chatops wrote the cluster's records, so the report can't show unfinished or failed operations",
+    fix: "Upgrade talos-chatops."
+  },
+  journal_invalid: {
+    isSurprise: false,
+    areas: [],
+    severity: "warning",
+    when: "the operation's progress, which is stored in the lock's Lease, [fails verification](../internals/security.md#the-journal), and is ignored",
+    fix: "Run the original command again. Find out who wrote to the Lease."
+  },
+  journal_too_large: {
+    isSurprise: false,
+    areas: [],
+    severity: "error",
+    when: "the operation's progress may not fit into the lock's Lease, which holds about a thousand nodes",
+    fix: "Select fewer nodes at a time."
+  },
+  operation_unfinished: {
+    isSurprise: false,
+    areas: [],
+    severity: "error or warning; info after `abort`",
+    when: "an earlier operation is unfinished",
+    fix: "Run `continue`, or [take over](../internals/operations.md#start-another-operation)."
+  },
+  resume_outdated: {
+    isSurprise: true,
+    areas: [],
+    severity: "warning",
+    when: "`continue` resumes an older commit: the default branch has changed the cluster's files since the operation began, or this can't be checked. The CLI compares with your checkout instead",
+    fix: "To apply the current files, run `sync` instead."
+  }
+};
+
+// src/health/gate-codes/storage-codes.ts
+var storageCodes = {
+  storage_needs_node: {
+    isSurprise: false,
+    areas: ["Kubernetes"],
+    severity: "error in `health` and `restore`; an operation [waits](../guides/storage.md)",
+    when: "a node has a volume's last healthy copy, one of its volumes is being rebuilt, or a disk on another node isn't ready",
+    fix: "Wait for the rebuild, or repair the storage. To accept the loss, use `--allow last-copy`."
+  },
+  storage_unreadable: {
+    isSurprise: false,
+    areas: ["Kubernetes"],
+    severity: "error in `health`, in `restore` and while Kubernetes is down; otherwise an operation [waits](../guides/storage.md)",
+    when: "the storage can't be read, or its status is outdated",
+    fix: "Repair Kubernetes or the storage's operator. To accept the risk, use `--allow last-copy`."
+  },
+  storage_degraded: {
+    isSurprise: false,
+    areas: ["Kubernetes"],
+    severity: "warning in `health`; error if data is unavailable",
+    when: "the storage reports a problem that holds no node, such as a Ceph warning or a faulted volume",
+    fix: "Repair the storage. The message lists its problems."
+  },
+  storage_single_copy: {
+    isSurprise: false,
+    isAdvice: true,
+    areas: [],
+    severity: "info",
+    when: "a node that goes down has the only copy of a volume that is meant to have one",
+    fix: "Expect the volume's app to be unavailable until the node is back."
+  },
+  storage_blocks_drain: {
+    isSurprise: false,
+    isAdvice: true,
+    areas: [],
+    severity: "warning",
+    when: "a node that the plan drains has the [only replica of a volume](../troubleshooting.md#the-drain-is-stuck)",
+    fix: "Add a replica, or change the storage's drain policy."
+  }
+};
+
+// src/health/gate-codes/tool-codes.ts
+var toolCodes = {
+  upgrader_at_work: {
+    isSurprise: false,
+    areas: ["Kubernetes"],
+    severity: "warning; an operation [waits](verification.md), unless it is a repair or a recovery",
+    when: "tuppr or system-upgrade-controller is running an upgrade on any node",
+    fix: "Let it finish. If it is stuck, [disable it](../guides/from-tuppr.md#keep-both-for-a-while)."
+  },
+  upgrader_conflict: {
+    isSurprise: true,
+    isAdvice: true,
+    areas: ["Kubernetes"],
+    severity: "warning for a command; error for a merge or a scheduled run",
+    when: "one of these tools is active, selects a node, and manages the version that the plan changes there",
+    fix: "Suspend or remove its object."
+  },
+  upgrader_unreadable: {
+    isSurprise: false,
+    areas: ["Kubernetes"],
+    severity: "error; warning in `health`, for a repair or a recovery, and with `--without-lock`",
+    when: "Kubernetes is reachable, but fails to list the objects, Deployments or Jobs of these tools",
+    fix: "Fix what Kubernetes reports."
+  },
+  omni_managed: {
+    isSurprise: false,
+    areas: [],
+    severity: "error",
+    when: "a node is connected to a SideroLink server, such as Omni, which would undo the change. Read-only commands and `etcd snapshot` still work",
+    fix: "Make the change in Omni.",
+    otherCases: [
+      {
+        severity: "warning",
+        when: "a node has SideroLink, but isn't connected",
+        fix: "If you have left Omni, remove `siderolink.api` from the schematic, and any `SideroLinkConfig`."
+      }
+    ]
+  }
+};
+
+// src/health/gate-codes/gate-table.ts
+var gateSubjects = {
+  etcd: etcdCodes,
+  node: nodeCodes,
+  machine: machineCodes,
+  config: configCodes,
+  kubernetes: kubernetesCodes,
+  storage: storageCodes,
+  image: imageCodes,
+  tool: toolCodes,
+  credential: credentialCodes,
+  bootstrap: bootstrapCodes,
+  check: checkCodes
+};
+var gateTable = new Map(
+  Object.values(gateSubjects).flatMap((rows) => Object.entries(rows))
+);
+
 // src/report/complete-hint.ts
 init_memoize();
 
@@ -46281,14 +47380,12 @@ function shellQuote(text2) {
 
 // src/report/complete-hint.ts
 var inComment = { kind: "comment" };
-var inTerminal = { kind: "terminal", options: [] };
 function completeHint(hint, subject, reader) {
   const completed = hint.replace(/`([^`]+)`/g, (span, code) => {
     if (isMalformed(code)) return span;
     if (code.startsWith("<command>")) return repeatCommand(code, subject, reader);
     if (code === "continue" && subject.resumesByRerun) return repeatCommand("<command>", subject, reader);
-    const needsTerminal = reader.kind === "comment" && maySendKeysUnseen(code);
-    const line = completeCommand(code, subject, needsTerminal ? inTerminal : reader);
+    const line = completeCommand(code, subject, reader);
     return line === void 0 ? span : `\`${line}\``;
   });
   return completed;
@@ -46324,10 +47421,6 @@ function repeatCommand(code, subject, reader) {
 function withOwnOptions(reader) {
   if (reader.kind === "comment") return reader;
   return { kind: "terminal", options: [...reader.ownOptions ?? [], ...reader.options] };
-}
-function maySendKeysUnseen(line) {
-  const command2 = readLine(line);
-  return command2 !== void 0 && installsMachines(command2) && riskOf(command2) !== "destroy";
 }
 function isMalformed(code) {
   const parsed = parseCommand(code);
@@ -47897,8 +48990,8 @@ var Context = class {
 };
 
 // node_modules/@octokit/webhooks-methods/dist-node/index.js
-var import_node_crypto4 = __toESM(require_node_crypto(), 1);
-var import_node_crypto5 = __toESM(require_node_crypto(), 1);
+var import_node_crypto6 = __toESM(require_node_crypto(), 1);
+var import_node_crypto7 = __toESM(require_node_crypto(), 1);
 var import_node_buffer = __toESM(require_node_buffer(), 1);
 var VERSION = "6.0.0";
 async function sign(secret3, payload) {
@@ -47911,7 +49004,7 @@ async function sign(secret3, payload) {
     throw new TypeError("[@octokit/webhooks-methods] payload must be a string");
   }
   const algorithm = "sha256";
-  return `${algorithm}=${(0, import_node_crypto4.createHmac)(algorithm, secret3).update(payload).digest("hex")}`;
+  return `${algorithm}=${(0, import_node_crypto6.createHmac)(algorithm, secret3).update(payload).digest("hex")}`;
 }
 sign.VERSION = VERSION;
 async function verify(secret3, eventPayload, signature) {
@@ -47930,7 +49023,7 @@ async function verify(secret3, eventPayload, signature) {
   if (signatureBuffer.length !== verificationBuffer.length) {
     return false;
   }
-  return (0, import_node_crypto5.timingSafeEqual)(signatureBuffer, verificationBuffer);
+  return (0, import_node_crypto7.timingSafeEqual)(signatureBuffer, verificationBuffer);
 }
 verify.VERSION = VERSION;
 async function verifyWithFallback(secret3, payload, signature, additionalSecrets) {
@@ -50135,11 +51228,11 @@ function base64encodeJSON(obj) {
 }
 
 // node_modules/universal-github-app-jwt/lib/crypto-node.js
-var import_node_crypto6 = __toESM(require_node_crypto(), 1);
-var import_node_crypto7 = __toESM(require_node_crypto(), 1);
+var import_node_crypto8 = __toESM(require_node_crypto(), 1);
+var import_node_crypto9 = __toESM(require_node_crypto(), 1);
 function convertPrivateKey(privateKey) {
   if (!isPkcs1(privateKey)) return privateKey;
-  return (0, import_node_crypto7.createPrivateKey)(privateKey).export({
+  return (0, import_node_crypto9.createPrivateKey)(privateKey).export({
     type: "pkcs8",
     format: "pem"
   });
@@ -50164,7 +51257,7 @@ async function getToken({ privateKey, payload }) {
   };
   const header = { alg: "RS256", typ: "JWT" };
   const privateKeyDER = getDERfromPEM(convertedPrivateKey);
-  const importedKey = await import_node_crypto6.subtle.importKey(
+  const importedKey = await import_node_crypto8.subtle.importKey(
     "pkcs8",
     privateKeyDER,
     algorithm,
@@ -50173,7 +51266,7 @@ async function getToken({ privateKey, payload }) {
   );
   const encodedMessage = getEncodedMessage(header, payload);
   const encodedMessageArrBuf = string2ArrayBuffer(encodedMessage);
-  const signatureArrBuf = await import_node_crypto6.subtle.sign(
+  const signatureArrBuf = await import_node_crypto8.subtle.sign(
     algorithm.name,
     importedKey,
     encodedMessageArrBuf
@@ -50937,7 +52030,7 @@ function getWebhooks(options2) {
 var import_node_http2 = __toESM(require_node_http(), 1);
 
 // node_modules/probot/lib/server/handlers/http-logger.js
-var import_node_crypto8 = __toESM(require_node_crypto(), 1);
+var import_node_crypto10 = __toESM(require_node_crypto(), 1);
 var import_pino_http = __toESM(require_logger(), 1);
 
 // node_modules/probot/lib/server/server.js
@@ -51365,7 +52458,7 @@ function limitClients(server) {
 }
 
 // src/bot/http/receive-webhook.ts
-var import_node_crypto9 = __toESM(require_node_crypto(), 1);
+var import_node_crypto11 = __toESM(require_node_crypto(), 1);
 init_untrusted_json();
 async function receiveWebhook(request3, options2) {
   const { secrets: secrets2, isStopping } = options2;
@@ -51417,7 +52510,7 @@ function refuse(outcome, status, error, headers = {}) {
 function hasSignature(body, signature, secrets2) {
   const receivedDigest = Buffer.from(signature.slice("sha256=".length), "hex");
   const matches2 = secrets2.map(
-    (secret3) => (0, import_node_crypto9.timingSafeEqual)((0, import_node_crypto9.createHmac)("sha256", secret3).update(body).digest(), receivedDigest)
+    (secret3) => (0, import_node_crypto11.timingSafeEqual)((0, import_node_crypto11.createHmac)("sha256", secret3).update(body).digest(), receivedDigest)
   );
   return matches2.includes(true);
 }
