@@ -148,8 +148,8 @@ async function drainNextToKubectl(scene: MachinesScene): Promise<void> {
   const bare = podsAfter("declare no controller", refusal);
   const withData = podsAfter("with local storage", refusal);
   expect([bare, withData]).toEqual([["bare"], [expect.stringMatching(/^scratch-/)]]);
-  const losses = JSON.parse(plan).findings.find(({ code }: GateFinding) => code === "drain_loses_data");
-  expect(losses.evidence.map((line: string) => podsAfter("", line))).toEqual([bare, withData]);
+  const losses = JSON.parse(plan).findings.filter(({ code }: GateFinding) => code === "drain_loses_data");
+  expect(losses.map(({ evidence }: GateFinding) => podsAfter("", String(evidence)))).toEqual([bare, withData]);
 
   const theirs = kubectl(`${drain} --force --delete-emptydir-data`);
   await theirs.shows("would violate the pod's disruption budget");
