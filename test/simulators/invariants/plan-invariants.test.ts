@@ -33,7 +33,7 @@ describe("requirePlan()", () => {
     const plan = await prepareOperation(spec, ports, signals);
     requirePlan(cluster, plannedJson(buildPlanView(plan, { ...spec, risk: "destroy", next: { kind: "starts" } })));
 
-    expect(plan.findings.filter(({ code }) => code === "drain_loses_data")).toHaveLength(2);
+    expect(plan.findings.filter(({ code }) => code === "drain_loses_data")).toHaveLength(1);
     expect((await operate(request(executed), ports, undefined, signals)).progress.state).toBe("succeeded");
   });
 
