@@ -22,14 +22,17 @@ export interface EffectOptions {
   readonly role?: Role;
   /** The repository has another image for the node, which it gets only after this config. */
   readonly awaitsImage: boolean;
+  /** That image has another schematic, whose driver may add a link that the config uses. */
+  readonly awaitsSchematic?: boolean;
 }
 
 /** Looks up the effect of each change. Unknown fields are assumed to be from a newer Talos, and can't be verified. */
 export function expectEffects(documents: readonly DocumentDiff[], options: EffectOptions): ExpectedEffects {
-  const { version, platform, awaitsImage } = options;
+  const { version, platform, awaitsImage, awaitsSchematic } = options;
   const isVerifiable = (name: EffectName) => {
     const { needsImage, needsMachine } = effectTable[name];
     if (needsImage !== undefined && awaitsImage) return false;
+    if (name === "network" && awaitsSchematic) return false;
     if (needsMachine && platform === "container") return false;
     return name !== "none";
   };

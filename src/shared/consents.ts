@@ -8,7 +8,7 @@ export const consentReasons = {
   keys: "A CA, key or token changes. Nodes, pods and stored data depend on the old one.",
   access: "A cluster key is exposed in a new place, or another host gains control of a node.",
   identity: "The name, endpoint or role of the cluster or a node changes.",
-  network: "A cluster-wide network setting changes.",
+  network: "A network setting changes in a way that can't be tested first, so nodes or pods can lose their connection.",
   "control-plane": "etcd or a control plane component can become unavailable.",
   disks: "Data on a disk can be lost, or become unreadable.",
   boot: "The node keeps running, but its next boot can fail.",

@@ -27,6 +27,8 @@ export function applyConfig(node: Node, change: ConfigChange, options: ApplyOpti
   const reboots = options.mode === "auto" && !change.unchanged && change.reboot.kind !== "none";
   const restartsApiServer = !reboots && options.mode !== "staged" && change.restarts.includes("kube-apiserver");
   const isActivated = !change.unchanged && options.mode !== "staged";
+  const isTried = options.mode === "try" || (options.mode === "auto" && !reboots && !change.hasStagedConfig);
+  const networkChange = isTried ? "tried" : "untried";
   // The node's config is compared byte by byte, and an unchanged config may be formatted unlike the desired config.
   const expectedConfig = change.unchanged ? change.live : change.config;
 
@@ -38,6 +40,7 @@ export function applyConfig(node: Node, change: ConfigChange, options: ApplyOpti
     effects: isActivated ? change.effects : undefined,
     restarts: isActivated ? change.restarts : undefined,
     config: isActivated && !reboots ? change.config : undefined,
+    networkChange: change.changesNetwork ? networkChange : undefined,
     isInert: change.isInert && !reboots,
     revertible: options.mode !== "staged",
     rebootMode: options.rebootMode,
@@ -71,7 +74,8 @@ async function applyWithPlannedReboot(context: NodeContext, change: ConfigChange
 
 /** Prefers try mode, in which Talos rolls back a config that makes the node unreachable. */
 function applyWithoutReboot(context: NodeContext, change: ConfigChange): Promise<void> {
-  return canTry(context) ? tryConfig(context, change) : applyAndVerify(context, change);
+  const mustTry = context.task.networkChange === "tried";
+  return mustTry || canTry(context) ? tryConfig(context, change) : applyAndVerify(context, change);
 }
 
 async function applyAndVerify(context: NodeContext, change: ConfigChange): Promise<void> {

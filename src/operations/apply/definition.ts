@@ -5,6 +5,7 @@ import { changesOnlyInstaller } from "../../diff/changes-only-installer.ts";
 import { compareImages } from "../../diff/compare-images.ts";
 import { expectEffects } from "../../diff/effects.ts";
 import { forecastRestarts } from "../../diff/forecast-restarts.ts";
+import { changesNetwork } from "../../diff/network-changes.ts";
 import type { Redactor } from "../../diff/redaction/create-redactor.ts";
 import type { SafeNodeDiff } from "../../diff/redaction/redacted.ts";
 import { toDrainPolicy } from "../../health/drained-pods.ts";
@@ -70,6 +71,8 @@ function configChange(node: Node, nodeInputs: NodeInputs): ConfigChange {
     isInert: changesOnlyInstaller(documents),
     restarts: forecastRestarts(documents, node.role),
     effects: expectEffects(documents, { ...configs.live, role: node.role, awaitsImage }),
+    changesNetwork: changesNetwork(documents),
+    hasStagedConfig: nodeInputs.facts?.stagedConfig === true,
   };
 }
 

@@ -17,7 +17,7 @@ import {
   type WaitContext,
 } from "../execution/node-task.ts";
 import { apiSeconds, poll } from "../execution/poll.ts";
-import { UnhealthyNodeError } from "../execution/unhealthy-node.ts";
+import { LateFailureError, UnhealthyNodeError } from "../execution/unhealthy-node.ts";
 import { limitOf } from "../rules/obstacles.ts";
 import { confirmsFirst } from "../rules/revert-strategy.ts";
 import { hasSentConfig } from "../state/node-attempt.ts";
@@ -39,14 +39,15 @@ const minGateSeconds = 60;
 const reconnectSeconds = 120;
 const noDeadline = Number.POSITIVE_INFINITY;
 
-/**
- * Checks whether mode auto may use try mode. Talos' rollback must not restore a failed change, a Kubernetes API outage
- * or the config of another try.
- */
-export function canTry({ node, reading, observation, before, limits }: NodeContext): boolean {
-  const hasConfigToRestore = before?.config !== undefined;
-  const isKubernetesUp = observation.kubernetes.kind === "read";
-  return limits.autoRevert && hasConfigToRestore && isKubernetesUp && !factsOf(node, reading).stagedConfig;
+/** Checks whether mode auto uses try mode for any change. Talos' rollback must not restore the config of another try. */
+export function canTry(context: NodeContext): boolean {
+  const { node, reading, limits } = context;
+  return limits.autoRevert && isWorthRestoring(context) && !factsOf(node, reading).stagedConfig;
+}
+
+/** Checks that Talos' rollback would restore neither a failed change nor a Kubernetes API outage. */
+function isWorthRestoring({ observation, before }: NodeContext): boolean {
+  return before?.config !== undefined && observation.kubernetes.kind === "read";
 }
 
 /**
@@ -65,7 +66,8 @@ export async function tryConfig(context: NodeContext, change: ConfigChange, expl
   });
 
   // A node that was already unhealthy may fail its verification, and would then lose a partial fix when the try ends.
-  if (confirmsFirst(before, explicitSeconds !== undefined)) {
+  const hasOwnTime = explicitSeconds !== undefined;
+  if (confirmsFirst(before, hasOwnTime) || (!hasOwnTime && !isWorthRestoring(context))) {
     await context.step("wait", () => clock.sleep(limits.stabilizationSeconds * 1000, signal));
     await requireReachable(context);
     await confirm(context, config, revertsAt);
@@ -166,7 +168,8 @@ async function requireGates({ node, gate }: NodeContext, waitSeconds = 0): Promi
   try {
     await gate(Math.max(waitSeconds, minGateSeconds));
   } catch (error) {
-    if (!(error instanceof UserError)) throw error;
+    // A failure of a verified node has already undone the config.
+    if (!(error instanceof UserError) || error instanceof LateFailureError) throw error;
 
     const code = "gate_refused";
     const { hint } = error;

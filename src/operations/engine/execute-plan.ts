@@ -40,6 +40,7 @@ import type { OperationResult } from "./planning/operation-spec.ts";
 import { recordApplied } from "./record-applied.ts";
 import { recordBadChanges } from "./record-bad-changes.ts";
 import { createProgressRedactor } from "./redact-cluster-text.ts";
+import { reportLateFailures } from "./report-late-failures.ts";
 import { withReconnect } from "./resume.ts";
 import { uncordonAfterPause } from "./uncordon-after-pause.ts";
 
@@ -136,7 +137,7 @@ async function executeAndRecord(context: LockedContext, execution: Execution): P
   const applied = await recordApplied(context, execution, async () => {
     const nodesResult = await storeJournalAndChangeNodes(context, execution);
     const jobsResult = await runAfterJobs(nodesResult, execution);
-    return applyStopRequest(jobsResult, execution);
+    return reportLateFailures(applyStopRequest(jobsResult, execution), execution);
   });
   const result = await recordBadChanges(applied, context.ports.write.lock, context.plan.prepared, execution);
   return { ...result, reason: completeReason(result, execution.journal) };

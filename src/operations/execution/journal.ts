@@ -9,6 +9,9 @@ import { JournalLease, type LeaseOptions } from "./journal-lease.ts";
 
 export type StepRecord = Omit<Write, "kind" | "at">;
 
+/** Records the result of a rollout's action. The rollout loop calls it before its next observation. */
+export type JournalUpdate = () => void;
+
 export interface StartedWrite {
   readonly step: WriteStep;
   hasSucceeded: boolean;

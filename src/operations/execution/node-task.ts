@@ -170,7 +170,7 @@ export function rebootedSince({ reading, entry }: NodeView): boolean {
 }
 
 /** Creates the error for a node that now needs more work than the approved plan allows. */
-export function unplanned({ name }: Node, what: "change" | "reboot"): UserError {
+export function unplanned({ name }: Node, what: "change" | "reboot" | "network change without try mode"): UserError {
   return new UserError(`${name} now needs a ${what} that isn't in the approved plan`, {
     code: "plan_changed",
     hint: "Run `<command>` and approve the new plan.",

@@ -20,6 +20,7 @@ const recentCount = 3;
 const changedPerRotation = 4;
 const othersPerRotation = 8;
 const concurrency = 32;
+const currentMs = 10_000;
 
 interface LastReading {
   readonly observed: ObservedNode;
@@ -31,7 +32,8 @@ interface LastReading {
   readonly at: number;
   /** Since when the node has been both unreachable and not Ready, in Unix milliseconds. */
   readonly offSince: number | undefined;
-  /** The node had a symptom, or someone else had cordoned it. */
+  readonly isUnhealthy: boolean;
+  /** The node was unhealthy, or someone else had cordoned it. */
   readonly isSuspect: boolean;
   /** The node's pod network wasn't ready. Its pods must be read to see when the network recovers. */
   readonly lacksPodNetwork: boolean;
@@ -54,6 +56,7 @@ export class Observer {
   readonly #outdated = new Set<string>();
   #turn = 0;
   #latest: ClusterObservation | undefined;
+  #latestAt = 0;
   #queue: Promise<unknown> = Promise.resolve();
   /** The queued `around` observation. Further callers add their nodes to it until it starts. */
   #queuedAround: { readonly currentNodes: Set<string>; readonly observing: Promise<ClusterObservation> } | undefined;
@@ -116,10 +119,22 @@ export class Observer {
     return this.#latest;
   }
 
+  /** Returns the most recent observation if it is only seconds old and no node was changed since, or else a new one. */
+  async current(): Promise<ClusterObservation> {
+    const isCurrent = this.#outdated.size === 0 && this.#timing.clock.now() - this.#latestAt <= currentMs;
+    return isCurrent && this.#latest ? this.#latest : this.around([]);
+  }
+
+  /** Checks whether a node had a symptom at its last reading. */
+  wasUnhealthy(name: string): boolean {
+    return this.#last.get(name)?.isUnhealthy === true;
+  }
+
   /** Runs one observation at a time, so that a slow one can't replace a later reading. */
   #inOrder(observe: () => Promise<ClusterObservation>): Promise<ClusterObservation> {
     const observing = this.#queue.then(async () => {
       this.#latest = await observe();
+      this.#latestAt = this.#timing.clock.now();
       return this.#latest;
     });
     this.#queue = observing.catch(() => undefined);
@@ -195,10 +210,11 @@ export class Observer {
       const offSince = isOff ? (this.#last.get(name)?.offSince ?? at) : undefined;
       // Our own cordon isn't suspicious, because the steps that are changing the node also watch it.
       const isCordonedByOther = kubernetesNode?.unschedulable === true && kubernetesNode.cordon === undefined;
-      const isSuspect = isCordonedByOther || findSymptoms(observed, kubernetes).length > 0;
+      const isUnhealthy = findSymptoms(observed, kubernetes).length > 0;
+      const isSuspect = isCordonedByOther || isUnhealthy;
       const unmetConditions = nodeConditions(observed, kubernetes);
       const lacksPodNetwork = unmetConditions.some(({ type }) => type === "PodNetworkReady");
-      this.#last.set(name, { observed, kubernetesNode, turn, at, offSince, isSuspect, lacksPodNetwork });
+      this.#last.set(name, { observed, kubernetesNode, turn, at, offSince, isUnhealthy, isSuspect, lacksPodNetwork });
     }
   }
 

@@ -56,7 +56,8 @@ export function nextToUndo(failures: Failures, scope: RolloutScope, isProven: bo
     ?.name;
 }
 
-function revertsWithoutReboot({ revertible }: NodeRecord): boolean {
+/** Checks that a verified change can be undone completely while the node keeps running. */
+export function revertsWithoutReboot({ revertible }: NodeRecord): boolean {
   return revertible !== undefined && !revertible.hasRebooted && !revertible.before.keptUntilReboot;
 }
 
@@ -69,11 +70,15 @@ export function describeAffectedNodes(failures: Failures, scope: RolloutScope): 
 
 /** Describes which affected nodes were reverted and which weren't, as sentences without periods. */
 export function summarizeAffectedNodes(failures: Failures, scope: RolloutScope): readonly string[] {
-  const isUndone = ({ entry }: RolloutNode) => entry.phase.kind === "reverted";
   const undone = [...scope.nodes.values()].filter(isUndone).map(({ name }) => name);
   const remaining = findAffectedNodes(failures, scope).map(({ name }) => name);
   return [
     ...(undone.length > 0 ? [`The change was also rolled back on ${undone.join(", ")}`] : []),
     ...(remaining.length > 0 ? [`The change is still applied to ${remaining.join(", ")}`] : []),
   ];
+}
+
+/** Checks whether the node's change was reverted because of another node. */
+export function isUndone(node: RolloutNode | undefined): boolean {
+  return node?.entry.phase.kind === "reverted";
 }

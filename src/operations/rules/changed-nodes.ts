@@ -4,7 +4,7 @@ import { findSymptoms } from "../../health/node-conditions.ts";
 import { isSettled } from "../../health/node-state.ts";
 import { isUnreachableSymptom, type Symptom } from "../../health/node-symptoms.ts";
 import { revertHint } from "../../health/repair.ts";
-import { isUnplannedBoot, openChangeOf, shortBootId } from "../state/operation-record.ts";
+import { isUnplannedBoot, isVerified, shortBootId } from "../state/operation-record.ts";
 import type { Decision, Wait } from "./rollout.ts";
 import { idleNodes, type RolloutNode, type RolloutScope } from "./rollout-scope.ts";
 import { waitOrPause } from "./wait-or-pause.ts";
@@ -41,7 +41,7 @@ export function findDegraded(scope: RolloutScope): ReadonlyMap<RolloutNode, read
 
 /** Lists the idle nodes whose latest change was verified. */
 function listVerified(scope: RolloutScope): readonly RolloutNode[] {
-  return idleNodes(scope).filter(({ entry }) => entry.verified && openChangeOf(entry) === undefined);
+  return idleNodes(scope).filter(({ entry }) => isVerified(entry));
 }
 
 /** Builds the message for a node that failed after its verification. */

@@ -8,19 +8,21 @@
  */
 
 import { revertHint } from "../../health/repair.ts";
+import { shortList } from "../../shared/plain-text.ts";
 import { isFinal, type Reason } from "../state/operation.ts";
 import { isUndoing, openChangeOf } from "../state/operation-record.ts";
 import { commandToRevert } from "../state/revert-hint.ts";
-import { describeAffectedNodes, nextToUndo, summarizeAffectedNodes } from "./affected-nodes.ts";
+import { describeAffectedNodes, isUndone, nextToUndo, summarizeAffectedNodes } from "./affected-nodes.ts";
 import { waitsForApps } from "./await-apps.ts";
 import { findHolds, waitsForStorage } from "./await-storage.ts";
 import { canRevert, revertRebootsRunner } from "./can-revert.ts";
-import { describeLateFailure, findBroken, firstBroken } from "./changed-nodes.ts";
+import { describeLateFailure, findBroken, findDegraded, firstBroken } from "./changed-nodes.ts";
 import { isTolerated } from "./classify-failure.ts";
 import { findBrokenChecks, findSuspects, toWait } from "./failing-checks.ts";
 import { isReverting } from "./revert-first.ts";
 import type { Action, Decision, Failure, Wait } from "./rollout.ts";
 import { idleNodes, isReachable, type RolloutNode, type RolloutScope } from "./rollout-scope.ts";
+import { listEndangered } from "./unconfirmed-change.ts";
 import {
   describeWait,
   findOverdue,
@@ -34,6 +36,10 @@ import {
 /** Returns the next decision after a failed action or an interrupted revert, and otherwise undefined. */
 export function reconcileFailures(scope: RolloutScope, now: number): Decision | undefined {
   const { failures, running, isFailing } = scope.state;
+  const endangered = listEndangered(scope).filter(({ name }) => !running.has(name));
+  if (endangered.length > 0)
+    return { kind: "start", actions: endangered.map(({ name }) => ({ kind: "undo", node: name })) };
+
   const reverts = idleNodes(scope).filter((node) => needsRevert(node, scope));
   const unhindered = reverts.filter(({ name }) => !scope.state.heldBack?.has(name));
   if (unhindered.length > 0) return startReverts(unhindered, scope);
@@ -51,7 +57,25 @@ export function reconcileFailures(scope: RolloutScope, now: number): Decision | 
   if (!areAllTolerated)
     return blameRestOfBatch(scope, now) ?? handleEarlierNodes(serious, scope) ?? waitOrStop(serious, scope, now);
   // Check the earlier nodes before pausing. The timeout may be due to an earlier node that the change broke.
-  return watchBroken(scope) ?? pauseOnceAppsStart(timeoutReason(first), scope, now);
+  return watchBroken(scope) ?? endAfterUndo(first, scope) ?? pauseOnceAppsStart(timeoutReason(first), scope, now);
+}
+
+/**
+ * Ends a rollout that has undone an unconfirmed change, because a verified node failed. That node has recovered since,
+ * or is unreachable. Either can have another cause, so the first attempt only pauses the operation.
+ */
+function endAfterUndo(failure: Failure, scope: RolloutScope): Decision | undefined {
+  const { journal, state, nodes } = scope;
+  if (![...state.failures.keys()].some((name) => isUndone(nodes.get(name)))) return undefined;
+
+  const undone = [...nodes.values()].filter(isUndone).map(({ name }) => name);
+  const recovery = findDegraded(scope).size === 0 ? ", and all changed nodes are healthy again" : "";
+  const message = `${failure.message}. The change was rolled back on ${shortList(undone, 10)}${recovery}`;
+  const isRepeat = journal.carryover.inconclusiveAttempts.some(({ at }) => at < state.startedAt);
+  if (!isRepeat) return pause(timeoutReason({ ...failure, message }), scope);
+
+  const reason = { code: "node_failed", message: `${message}. An earlier attempt failed too`, hint: failure.hint };
+  return { kind: "stop", reason, failed: new Map() };
 }
 
 /**
@@ -115,6 +139,8 @@ function needsRevert(node: RolloutNode, scope: RolloutScope): boolean {
   const { failures, running } = scope.state;
   const failure = failures.get(node.name);
   if (failure === undefined) return node.entry.phase.kind === "reverting";
+  // `undoUnconfirmed` has begun the revert, and the failure is another node's.
+  if (isUndoing(node.entry) && failure.action === "change") return true;
   return canRevert(node, failure, scope) && (failure.action !== "watch" || running.size === 0);
 }
 

@@ -153,8 +153,13 @@ export const nodeSchema = storedObject({
   deferredBaseline: z.optional(baselineSchema),
 });
 
-/** `isRevert` means that the round only restores the values from before a failed operation. */
-const roundFields = { nodes: texts, isRevert: z.optional(z.boolean()) };
+const roundFields = {
+  nodes: texts,
+  /** The round only restores the values from before a failed operation. */
+  isRevert: z.optional(z.boolean()),
+  /** The round only applies the network settings, so that they are tried before the reboot of a later round. */
+  isNetwork: z.optional(z.boolean()),
+};
 
 /** One rollout of a sync, such as the upgrade to one Talos version. */
 export const roundSchema = z.discriminatedUnion("kind", [

@@ -90,6 +90,16 @@ export function hasUnverifiedChange(record: NodeRecord): boolean {
   return unverifiedBaseline(record) !== undefined;
 }
 
+/** Checks whether the node's latest change has passed verification. The node then has to stay healthy. */
+export function isVerified(record: NodeRecord): boolean {
+  return record.verified !== undefined && openChangeOf(record) === undefined;
+}
+
+/** Names the nodes that pass `isVerified`. */
+export function listVerifiedNames({ nodes }: Pick<OperationRecord, "nodes">): readonly string[] {
+  return nodes.filter(isVerified).map(({ name }) => name);
+}
+
 /** Checks whether the round has no more work on the node. */
 export function isFinished(record: NodeRecord | undefined): boolean {
   return isDone(record) || record?.phase.kind === "unchanged";

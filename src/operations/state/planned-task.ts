@@ -19,6 +19,8 @@ export interface PlannedTask {
   readonly patched?: readonly Component[];
   /** The task affects nothing that is running, so the stabilization time is skipped. */
   readonly isInert?: boolean;
+  /** Set if the config can cut the node off. Only in try mode does Talos then restore the previous config. */
+  readonly networkChange?: "tried" | "untried";
   /** The effects to verify, if the task activates a new config. */
   readonly effects?: ExpectedEffects;
   /** Details beyond the summary, such as the changed fields. Workers with different details get separate canaries. */

@@ -25,6 +25,10 @@ export interface ConfigChange {
   /** The change only affects the installer, not the running system. */
   readonly isInert?: boolean;
   readonly effects: ExpectedEffects;
+  /** The change can cut the node off. See `changesNetwork`. */
+  readonly changesNetwork: boolean;
+  /** The node has a staged config or is in try mode, so it can't try another config. */
+  readonly hasStagedConfig: boolean;
 }
 
 /** Lists the changed fields of a diff, in the format of `ConfigChange.changes`. */

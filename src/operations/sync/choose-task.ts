@@ -86,6 +86,7 @@ function upgradeWithConfig(
     changes: change.changes,
     // If only the installer's settings change, a rollback can try to rebuild the old config from the old image.
     previousImage: change.isInert && !change.unchanged ? installerOf(current) : undefined,
+    networkChange: change.changesNetwork ? "untried" : undefined,
     effects: change.unchanged ? undefined : change.effects,
     restarts: change.unchanged ? undefined : change.restarts,
     summary: `${stagesConfig ? prefix : ""}Talos ${upgrade.summary}`,

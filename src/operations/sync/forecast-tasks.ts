@@ -5,7 +5,8 @@ import type { Round } from "../state/operation-record.ts";
 import { chooseConfigTiming } from "./choose-config-timing.ts";
 import { chooseSyncTask } from "./choose-task.ts";
 import { afterKubernetes, type NodeDrift } from "./node-goal.ts";
-import { driftIn } from "./split-revert.ts";
+import { limitToNetwork } from "./split-network.ts";
+import { limitToRevert } from "./split-revert.ts";
 
 /** The predicted work on one node in one round. */
 export interface Forecast {
@@ -38,7 +39,7 @@ export async function forecastTasks(rounds: readonly Round[], start: NodeDrift):
 export async function predictDrift(round: Round, drift: NodeDrift): Promise<NodeDrift> {
   if (!round.nodes.includes(nameOf(drift))) return drift;
   if (round.kind === "kubernetes") return afterKubernetes(drift, round.version);
-  if (round.isRevert) return predictRevert(round, drift);
+  if (round.isRevert || round.isNetwork) return predictPart(round, drift);
 
   const isApplied =
     round.kind === "config" || (round.kind === "nodes" && (await chooseConfigTiming(drift)) !== "after");
@@ -46,12 +47,18 @@ export async function predictDrift(round: Round, drift: NodeDrift): Promise<Node
   return isApplied ? { ...upgraded, current: drift.config, documents: [] } : upgraded;
 }
 
-/** Predicts the round on the reverted part of the drift alone, and then returns what is left of the whole drift. */
-async function predictRevert(round: Round, drift: NodeDrift): Promise<NodeDrift> {
-  const revertPart = driftIn(round, drift);
-  const { current, facts } = await predictDrift({ ...round, isRevert: false }, revertPart);
+/** Returns the part of the drift that a round works on. */
+export function driftIn(round: Round, drift: NodeDrift): NodeDrift {
+  if (round.isNetwork) return limitToNetwork(drift);
+  return round.isRevert && round.kind !== "kubernetes" ? limitToRevert(drift) : drift;
+}
+
+/** Predicts the round on its part of the drift alone, and then returns what is left of the whole drift. */
+async function predictPart(round: Round, drift: NodeDrift): Promise<NodeDrift> {
+  const part = driftIn(round, drift);
+  const { current, facts } = await predictDrift({ ...round, isRevert: false, isNetwork: false }, part);
   // `driftIn` keeps the same target object if the revert goes all the way to Git's image.
-  const hasReachedTarget = round.kind === "nodes" && revertPart.target === drift.target;
+  const hasReachedTarget = round.kind === "nodes" && part.target === drift.target;
   const documents = compareConfigs(drift.config, current);
   return { ...drift, current, facts, documents, target: hasReachedTarget ? undefined : drift.target };
 }

@@ -11,6 +11,7 @@ import { expectEffects } from "../../diff/effects.ts";
 import { forecastReboot } from "../../diff/forecast-reboot.ts";
 import { forecastRestarts } from "../../diff/forecast-restarts.ts";
 import type { LiveNode } from "../../diff/live-nodes.ts";
+import { changesNetwork } from "../../diff/network-changes.ts";
 import type { DocumentDiff } from "../../diff/node-diff.ts";
 import { lacksApiServer } from "../../health/api-outage.ts";
 import { findKubernetesNode, runningComponents } from "../../health/kubernetes-objects.ts";
@@ -174,7 +175,8 @@ export function imageIn(config: MachineConfig, component: Component): string | u
  * @param awaitsImage the desired Talos image is installed in a later round
  */
 export function configChangeOf(drift: NodeDrift, awaitsImage: boolean): ConfigChange {
-  const { desired, config, live, documents, facts } = drift;
+  const { desired, config, live, documents, facts, target } = drift;
+  const awaitsSchematic = awaitsImage && target?.schematicId !== facts.schematicId;
   return {
     config: Buffer.from(encodeMachineConfig(config, { secrets: "reveal" })),
     live: live.config,
@@ -184,6 +186,8 @@ export function configChangeOf(drift: NodeDrift, awaitsImage: boolean): ConfigCh
     changes: listChanges(documents),
     isInert: changesOnlyInstaller(documents),
     restarts: forecastRestarts(documents, desired.node.role),
-    effects: expectEffects(documents, { ...facts, role: desired.node.role, awaitsImage }),
+    effects: expectEffects(documents, { ...facts, role: desired.node.role, awaitsImage, awaitsSchematic }),
+    changesNetwork: changesNetwork(documents),
+    hasStagedConfig: facts.stagedConfig,
   };
 }

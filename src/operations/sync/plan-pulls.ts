@@ -21,7 +21,7 @@ export function planPulls(rounds: readonly Round[], forecasts: readonly Forecast
 
   for (const round of rounds) {
     for (const name of round.nodes) {
-      if (round.kind === "config") awaitsConfig.add(name);
+      if (round.kind === "config" && !round.isNetwork) awaitsConfig.add(name);
 
       const { drift, task } = planned.get(keyOf(round, name)) ?? {};
       const canPull = !awaitsConfig.has(name) && !drift?.needsRepair;

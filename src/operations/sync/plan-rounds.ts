@@ -2,13 +2,14 @@
  * Orders the work of a sync into rounds. A round is one rollout across a set of nodes:
  * - `talos` upgrades to an intermediate Talos version.
  * - `nodes` upgrades to the target Talos version if needed, and usually applies the config.
- * - `config` only applies the config.
+ * - `config` only applies the config. With `isNetwork`, it only applies the network settings.
  * - `kubernetes` upgrades Kubernetes by one step.
  *
  * After each round, every node's Talos version supports its Kubernetes version.
  */
 
 import { isRevert, kubernetesChanges } from "../../diff/changed-values.ts";
+import { changesNetwork } from "../../diff/network-changes.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import { supports } from "../../health/gates/gate-versions.ts";
 import { kubernetesReleases } from "../../talos/kubernetes/kubernetes-releases.ts";
@@ -16,9 +17,11 @@ import { kubernetesRange, lastKnownPatch } from "../../talos/releases.ts";
 import type { Round } from "../state/operation-record.ts";
 import { findRefused } from "../upgrade-kubernetes/gate-upgrade.ts";
 import { chooseConfigTiming } from "./choose-config-timing.ts";
+import { chooseSyncTask } from "./choose-task.ts";
 import { nameOf, predictDrift, withVersionAfter } from "./forecast-tasks.ts";
 import type { NodeDrift } from "./node-goal.ts";
 import { minorOf } from "./postpone-options.ts";
+import { canTryNetworkFirst } from "./split-network.ts";
 import { listRevertDrifts } from "./split-revert.ts";
 
 export interface KubernetesDrift {
@@ -51,7 +54,28 @@ export async function planRounds(drifts: readonly NodeDrift[], kubernetes: Kuber
     driftsAfterReverts,
     revertedKubernetes ? { running: [revertedKubernetes], target: undefined } : kubernetes,
   );
-  return { rounds: [...reverts, ...rounds], findings };
+  return { rounds: [...reverts, ...(await withNetworkRounds(rounds, driftsAfterReverts))], findings };
+}
+
+/** Adds a round for the network settings before each round that would stage a network change for a reboot. */
+async function withNetworkRounds(planned: readonly Round[], start: readonly NodeDrift[]): Promise<readonly Round[]> {
+  const rounds: Round[] = [];
+  let drifts = start.filter(({ documents }) => changesNetwork(documents));
+
+  for (const round of planned) {
+    const included = new Set(round.kind === "kubernetes" ? [] : round.nodes);
+    const needsRound = async (drift: NodeDrift) =>
+      included.has(nameOf(drift)) &&
+      (await chooseSyncTask(round, drift)).networkChange === "untried" &&
+      canTryNetworkFirst(drift);
+    const due = await Promise.all(drifts.map(needsRound));
+    const nodes = drifts.filter((_, index) => due[index]).map(nameOf);
+
+    if (nodes.length > 0) rounds.push({ kind: "config", isNetwork: true, nodes });
+    rounds.push(round);
+    drifts = await Promise.all(drifts.map((drift) => predictDrift(round, drift)));
+  }
+  return rounds;
 }
 
 async function revertRounds(drifts: readonly NodeDrift[], { running }: KubernetesDrift): Promise<readonly Round[]> {

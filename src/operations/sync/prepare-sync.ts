@@ -253,8 +253,7 @@ function combineRounds(
   const tasks = forecasts.flatMap(({ task }) => (task?.unchanged === false ? [task] : []));
   let from = runningKubernetes;
   const lines = forecasts.flatMap(({ round, task }) => {
-    if (round.kind !== "kubernetes")
-      return task?.unchanged === false ? [`${round.isRevert ? "revert: " : ""}${task.summary}`] : [];
+    if (round.kind !== "kubernetes") return task?.unchanged === false ? [`${titleOf(round)}${task.summary}`] : [];
     const line = `Kubernetes ${from} → ${round.version}`;
     from = round.version;
     return [line];
@@ -272,6 +271,11 @@ function combineRounds(
     revertible: true,
     summary: `${node.name === canary ? "goes first: " : ""}${lines.join("; then ") || "matches the repository"}`,
   };
+}
+
+function titleOf({ isRevert, isNetwork }: Round): string {
+  if (isRevert) return "revert: ";
+  return isNetwork ? "network: " : "";
 }
 
 /** Lists the tasks of each round. Relies on `nodesFirst` preserving the order of each node's own rounds. */

@@ -15,11 +15,10 @@ import { planKubernetesRound } from "../upgrade-kubernetes/prepare-kubernetes.ts
 import { currentPart, upgradeKubernetes } from "../upgrade-kubernetes/upgrade-kubernetes.ts";
 import { chooseSyncTask } from "./choose-task.ts";
 import { compareAgain, type SyncGoals } from "./compare-again.ts";
-import type { Forecast } from "./forecast-tasks.ts";
+import { driftIn, type Forecast } from "./forecast-tasks.ts";
 import { imageIn, type NodeGoal } from "./node-goal.ts";
 import { planPulls } from "./plan-pulls.ts";
 import { approvedConfig, readDrifts } from "./read-drifts.ts";
-import { driftIn } from "./split-revert.ts";
 
 export interface SyncPlan extends SyncGoals {
   /** The intent of the whole sync. Talos and config rounds take their traits and repairs from it. */
@@ -109,6 +108,11 @@ async function planTasks(round: Round, sync: SyncPlan, execution: Execution): Pr
 
   const unplannedReboot = tasks.find(({ intent }) => intent.disrupts && sync.stayUp.includes(intent.node.name));
   if (unplannedReboot) throw unplanned(unplannedReboot.intent.node, "reboot");
+
+  // The node may have got a staged config since the plan, or the rounds come from a release that staged such a change.
+  const mayStage = round.isRevert || execution.intent.consents.allow?.includes("network");
+  const untried = mayStage ? undefined : tasks.find(({ networkChange }) => networkChange === "untried");
+  if (untried) throw unplanned(untried.intent.node, "network change without try mode");
 
   const places = new Map(order.map((node, index) => [node, index]));
   const placeOf = ({ intent }: NodeTask) => places.get(intent.node) ?? -1;

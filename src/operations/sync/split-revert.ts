@@ -7,7 +7,6 @@ import { pendingInstall } from "../../diff/install-record.ts";
 import { runsTarget } from "../../health/node-state.ts";
 import { minorsBetween } from "../../talos/images/talos-version.ts";
 import type { MachineConfig } from "../../talos/tree/machine-config.ts";
-import type { Round } from "../state/operation-record.ts";
 import { atVersion } from "./choose-task.ts";
 import type { NodeDrift } from "./node-goal.ts";
 
@@ -17,7 +16,7 @@ import type { NodeDrift } from "./node-goal.ts";
  * For example, a sysctl change has failed. Alice reverts its commit, and Renovate has updated Talos in the meantime.
  * The result contains only the sysctl's revert, and has no upgrade target.
  */
-function limitToRevert(drift: NodeDrift): NodeDrift {
+export function limitToRevert(drift: NodeDrift): NodeDrift {
   const { current, facts, failedValues = [] } = drift;
   const configWithRevert = revertedConfig(current, drift.config, failedValues);
   const previous = previousTarget(drift);
@@ -72,9 +71,4 @@ function hasUnsavedRevert({ desired, live, current: active, complete: inGit, fai
   const revertsFailure = (change: ValueChange) => isRevert(change, failedValues);
   const unsaved = fromDiskTo(active);
   return unsaved.length > 0 && unsaved.every(revertsFailure) && fromDiskTo(inGit).some(revertsFailure);
-}
-
-/** Returns the part of the drift that a round works on. */
-export function driftIn(round: Round, drift: NodeDrift): NodeDrift {
-  return round.isRevert && round.kind !== "kubernetes" ? limitToRevert(drift) : drift;
 }

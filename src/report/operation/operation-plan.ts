@@ -195,11 +195,14 @@ function describeSilences({ silences }: UnredactedPlan): string | undefined {
 }
 
 function describeRevert(verification: NonNullable<UnredactedPlan["verification"]>, subject: string) {
-  const outcome = verification.autoRevert
-    ? "it is rolled back and the operation stops"
-    : "the operation stops without a rollback";
+  const outcome = describeOutcome(verification);
   if (verification.stabilizationSeconds === 0) return `If ${subject} isn't healthy afterwards, ${outcome}.`;
   return `If ${subject} doesn't stay healthy for at least ${verification.stabilizationSeconds} s, ${outcome}.`;
+}
+
+function describeOutcome({ autoRevert, hasUntriedNetworkChange }: NonNullable<UnredactedPlan["verification"]>): string {
+  if (hasUntriedNetworkChange) return "the operation stops. A node that loses its network can't be rolled back";
+  return autoRevert ? "it is rolled back and the operation stops" : "the operation stops without a rollback";
 }
 
 /** Lists the first few nodes. There can be many canaries, because each kind of change has its own. */

@@ -271,7 +271,7 @@ function factsOf(world: World, one: WorldNode): NodeFacts {
     schematic: "customization: {}\n",
     ...describeSchematic(world, one),
     stage: isRunning ? "running" : "booting",
-    ready: isRunning && hasKubelet && !one.broken.has("etcd") && arePodsReady,
+    ready: isRunning && hasKubelet && !one.broken.has("etcd") && !one.broken.has("node") && arePodsReady,
     staticPods: pods.map((pod) => ({
       ...world.work.withLeaderCrashes(one, pod),
       manifestVersion: settingsOf(one.config, pod.name),

@@ -25,6 +25,7 @@ import { gateFlags } from "./gate-flags.ts";
 import { gateJournalSize } from "./gate-journal-size.ts";
 import { gateKnownFaults } from "./gate-known-faults.ts";
 import { gateLock } from "./gate-lock.ts";
+import { gateUntriedNetwork, listUntried } from "./gate-network.ts";
 import { gateNewerTalos } from "./gate-newer-talos.ts";
 import { gateOtherTools } from "./gate-other-tools.ts";
 import { gateUnidentified } from "./gate-plan.ts";
@@ -73,6 +74,7 @@ export async function withCommonGates(
     ...(await gateDangers(plan, inputs, ports)),
     ...gateFlags(plan, spec.cluster),
     ...gateFirewall(plan, inputs),
+    ...gateUntriedNetwork(plan),
     ...(await gateTrustdOrder(plan, inputs, ports)),
     ...(await gateRefusedConfigs(plan, inputs, ports)),
     ...gateUnverified(plan),
@@ -139,5 +141,9 @@ function listSilences({ prepared }: ExecutablePlan, { cluster }: OperationSpec) 
 function describeVerification(plan: ExecutablePlan, { cluster: { operations } }: OperationSpec) {
   const tasks = changingTasks(plan);
   const isInert = tasks.length > 0 && tasks.every((task) => task.isInert);
-  return isInert ? { ...operations, stabilizationSeconds: 0 } : operations;
+  return {
+    stabilizationSeconds: isInert ? 0 : operations.stabilizationSeconds,
+    autoRevert: operations.autoRevert || tasks.every(({ networkChange }) => networkChange === "tried"),
+    hasUntriedNetworkChange: listUntried(plan).length > 0,
+  };
 }

@@ -160,7 +160,8 @@ async function findUnreadableConfig(
 
 /** Checks whether a sync applies the node's config before its first upgrade, or together with it. */
 function bootsWithDesired(name: string, { rounds = [] }: ExecutablePlan): boolean {
-  const kinds = rounds.filter(({ nodes, isRevert }) => nodes.includes(name) && !isRevert).map(({ kind }) => kind);
+  const own = rounds.filter(({ nodes, isRevert, isNetwork }) => nodes.includes(name) && !isRevert && !isNetwork);
+  const kinds = own.map(({ kind }) => kind);
   const first = kinds.find((kind) => kind !== "kubernetes");
   if (first !== "nodes") return first === "config";
 

@@ -156,7 +156,9 @@ export interface OperationPlan {
   /** The operation pulls images on its nodes before it changes the first node. */
   readonly pullsFirst?: boolean;
   /** The settings that decide how a node is verified and reverted. */
-  readonly verification?: Pick<Cluster["operations"], "autoRevert" | "stabilizationSeconds">;
+  readonly verification?: Pick<Cluster["operations"], "autoRevert" | "stabilizationSeconds"> & {
+    readonly hasUntriedNetworkChange?: boolean;
+  };
   /** The test pod's settings, if the operation may start test pods. */
   readonly testPod?: { readonly namespace: string; readonly image: string };
   /** The alerts that are silenced while its nodes are down. */

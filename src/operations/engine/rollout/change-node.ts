@@ -12,6 +12,7 @@ import { findKubernetesNode } from "../../../health/kubernetes-objects.ts";
 import { parseProbeTargets } from "../../../health/node-probes/probe-node.ts";
 import { normallyAdmits } from "../../../health/pod-hosts.ts";
 import { checkStop, type Execution } from "../../execution/execution.ts";
+import type { JournalUpdate } from "../../execution/journal.ts";
 import type { NodeTask, NodeView } from "../../execution/node-task.ts";
 import { hashFields } from "../../rules/affected-nodes.ts";
 import { needsWatch } from "../../rules/revert-strategy.ts";
@@ -27,10 +28,9 @@ import { createNodeContext, startOf } from "./create-node-context.ts";
 import { readRevertible } from "./late-revert.ts";
 import { noteStalePods } from "./note-stale-pods.ts";
 import { rethrowWithDiagnosis } from "./rethrow-with-diagnosis.ts";
+import { undoUnconfirmed } from "./revert-node.ts";
 import { runAndVerify } from "./run-and-verify.ts";
-
-/** Records the result of an action in the journal. The loop calls it before its next observation. */
-export type JournalUpdate = () => void;
+import { watchChangedNodes } from "./watch-changed-nodes.ts";
 
 export interface NodeChange extends ChangeAction {
   readonly task: NodeTask;
@@ -63,7 +63,10 @@ export async function changeNode(change: NodeChange, execution: Execution): Prom
     await progress.step(name, "check", () => begin(change, execution));
     // The context reads the baseline from the journal, so `begin` has to come first.
     const first = startOf(task, view, status);
-    const context = createNodeContext(task, view, { first, isWatched, awaitCordons, requireFreshDecision }, execution);
+    const undo = (failure: string) => undoUnconfirmed(task, failure, execution);
+    const whileWatching = watchChangedNodes(view.node, undo, execution);
+    const options = { first, isWatched, awaitCordons, requireFreshDecision, whileWatching };
+    const context = createNodeContext(task, view, options, execution);
     const isVerified = await runAndVerify(context, status, execution).catch((error) =>
       rethrowWithDiagnosis(error, context, execution),
     );

@@ -1,5 +1,6 @@
 import { UserError } from "../../../shared/errors.ts";
 import type { Execution } from "../../execution/execution.ts";
+import type { JournalUpdate } from "../../execution/journal.ts";
 import type { NodeTask, NodeView } from "../../execution/node-task.ts";
 import { NodeHeld } from "../../execution/storage-guard.ts";
 import type { Action, Failure } from "../../rules/rollout.ts";
@@ -7,7 +8,7 @@ import { describeWait } from "../../rules/wait-or-pause.ts";
 import { waitingCode } from "../../state/operation-record.ts";
 import { rebootNode } from "../../steps/reboot-node.ts";
 import { isLostConnection, reconnect } from "../resume.ts";
-import { changeNode, type JournalUpdate } from "./change-node.ts";
+import { changeNode } from "./change-node.ts";
 import { uncordonNode } from "./hand-over.ts";
 import { revertInconclusive } from "./revert-inconclusive.ts";
 import { revertHarm, undoChange } from "./revert-node.ts";

@@ -59,7 +59,7 @@ export async function restorePreviousState(revert: Restoration, execution: Execu
 
 /** Sends the previous config, then rolls back or reboots the node if that is needed. */
 async function restore({ task, cause, failure }: Restoration, execution: Execution): Promise<void> {
-  const context = await openRevertContext(task, execution);
+  const context = await openRevertContext(task, execution, observerFor(task.intent.node, execution));
   const { node, before, ports, signal } = context;
   const facts = factsOf(node, context.reading);
   const live = await readLive(context);
@@ -102,13 +102,31 @@ async function restore({ task, cause, failure }: Restoration, execution: Executi
 }
 
 /**
+ * Returns how to observe the cluster before a revert. Without a reboot, only the node itself is read again, because
+ * an offline node can delay an observation by half a minute.
+ */
+function observerFor(node: Node, execution: Execution): typeof observeWithKubernetes {
+  const latest = execution.observer.latest();
+  if (latest === undefined || mayHaveRebooted(execution.journal.entry(node.name))) return observeWithKubernetes;
+
+  return async () => {
+    const reading = await execution.ports.probes.nodes.observe(node, execution);
+    return { ...latest, nodes: latest.nodes.map((one) => (one.node.name === node.name ? { node, reading } : one)) };
+  };
+}
+
+/**
  * Creates the context for a revert, whose gates tolerate the unhealthy node.
  * Its `task.intent.disrupts` says whether the change may have rebooted the node. Only then may the revert reboot it.
  */
-async function openRevertContext(task: NodeTask, execution: Execution): Promise<NodeContext> {
+async function openRevertContext(
+  task: NodeTask,
+  execution: Execution,
+  observeCluster = observeWithKubernetes,
+): Promise<NodeContext> {
   const { node } = task.intent;
   const observe = async () => {
-    const view = viewOf(node.name, await observeWithKubernetes(execution), undefined);
+    const view = viewOf(node.name, await observeCluster(execution), undefined);
     const { stage } = factsOf(node, view.reading);
     if (stage === "running" || stage === "booting") return view;
     throw new UserError("The node is still rebooting", { code: "node_busy" });

@@ -9,6 +9,7 @@ import { isMismatch, isRegression, type Symptom, waitsForTime } from "../../../h
 import { revertHint } from "../../../health/repair.ts";
 import { ignoreUserError, UserError } from "../../../shared/errors.ts";
 import type { Execution } from "../../execution/execution.ts";
+import type { JournalUpdate } from "../../execution/journal.ts";
 import type { NodeTask, NodeView } from "../../execution/node-task.ts";
 import { findUnhealthy } from "../../execution/unhealthy-node.ts";
 import type { Failure } from "../../rules/rollout.ts";
@@ -17,7 +18,6 @@ import { baselineOf, isUndoing, type NodeRecord, type OperationRecord } from "..
 import { describePendingReboot, pendingReboot } from "../../state/pending-reboot.ts";
 import { gitRevertHint } from "../../state/revert-hint.ts";
 import { intendedRegressionHint, keepIneffectiveHint, timeSyncHint, withPodAdvice } from "../../steps/unhealthy.ts";
-import type { JournalUpdate } from "./change-node.ts";
 import { beginLateRevert } from "./late-revert.ts";
 import { LostConfigError } from "./previous-config.ts";
 import { type Restoration, restorePreviousState, verifyRevert } from "./restore-node.ts";
@@ -71,7 +71,24 @@ export function storedFailure(entry: NodeRecord | undefined): string {
 }
 
 /**
- * Reverts a config on a verified node, because the same config failed on another node.
+ * Sends the previous config to a node with an unconfirmed change, because a verified node has failed.
+ * The action `undo` then verifies the node. It also repeats this write if that fails, and reports the error.
+ */
+export async function undoUnconfirmed(task: NodeTask, failure: string, execution: Execution): Promise<void> {
+  const { journal, clock } = execution;
+  const { name } = task.intent.node;
+  const cause = "other-node";
+  journal.note(name, { kind: "revert", cause, failure, before: baselineOf(journal.entry(name)) });
+  const earlier = journal.current().carryover.inconclusiveAttempts;
+  journal.update({ carryover: { inconclusiveAttempts: [...earlier, { node: name, at: clock.now() }] } });
+
+  // The failed node may have taken the Kubernetes API down, so the write must not depend on the lock.
+  journal.beginRepair();
+  await restorePreviousState({ task, cause, failure }, execution).catch(ignoreUserError);
+}
+
+/**
+ * Reverts a config on a healthy node, because the change failed on another node.
  *
  * The node keeps the config if it was changed manually since, or if this run doesn't have the previous config.
  * @returns the journal update, which the rollout applies before its next observation
@@ -91,8 +108,10 @@ export async function undoChange(
   const isRevertPossible = isUndoing(entry) || (await beginLateRevert(node, revert, execution));
   if (!isRevertPossible) return () => undefined;
 
+  const lastWrite = journal.writesOn(node.name).at(-1);
+  const isRestored = lastWrite?.step === "revert" && lastWrite.hasSucceeded;
   try {
-    await restorePreviousState(revert, execution);
+    if (!isRestored) await restorePreviousState(revert, execution);
   } catch (error) {
     if (!(error instanceof LostConfigError)) throw error;
     return () => journal.note(node.name, { kind: "keep" });

@@ -1,4 +1,5 @@
 import type { Execution } from "../../execution/execution.ts";
+import type { JournalUpdate } from "../../execution/journal.ts";
 import type { NodeView } from "../../execution/node-task.ts";
 import { UnhealthyNodeError } from "../../execution/unhealthy-node.ts";
 import { describeLateFailure } from "../../rules/changed-nodes.ts";
@@ -7,7 +8,6 @@ import { readFailureLog } from "../../steps/read-failure-log.ts";
 import { watchLeaders } from "../../steps/verify-leader.ts";
 import { waitUntilStable } from "../../steps/verify-node.ts";
 import { readBoot } from "./baseline.ts";
-import type { JournalUpdate } from "./change-node.ts";
 import { watchInService } from "./watch-in-service.ts";
 
 /**

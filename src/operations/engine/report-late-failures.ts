@@ -1,0 +1,66 @@
+import { findOptionalWorkers } from "../../desired/cluster/optional-workers.ts";
+import { isRunnerCutOff } from "../../health/api-outage.ts";
+import type { ClusterObservation } from "../../health/observation.ts";
+import { shortList } from "../../shared/plain-text.ts";
+import { type Execution, type ExecutionResult, recordFault } from "../execution/execution.ts";
+import { describeLateFailure } from "../rules/changed-nodes.ts";
+import { findLateSymptom } from "../rules/unconfirmed-change.ts";
+import { hasBeenChanged } from "../state/node-attempt.ts";
+import { listVerifiedNames } from "../state/operation-record.ts";
+
+/**
+ * Marks each verified node that is unhealthy at the end of the operation as failed, and adds the likely cause to the
+ * result. An operation only succeeds while these nodes are healthy, so a success needs no check.
+ */
+export async function reportLateFailures(result: ExecutionResult, execution: Execution): Promise<ExecutionResult> {
+  const { journal, observer, signal } = execution;
+  const verified = new Set(listVerifiedNames(journal.current()));
+  if (result.reason === undefined || verified.size === 0 || signal.aborted) return result;
+
+  const observation = await observer.current();
+  // Nothing is known about any node, and the reason says so.
+  if (
+    isRunnerCutOff(
+      observation,
+      execution.nodes.find(({ role }) => role === "worker"),
+    )
+  )
+    return result;
+
+  const { mayBeOff } = findOptionalWorkers(execution.cluster, execution.nodes);
+  const failed = observation.nodes.flatMap((observed) => {
+    const { name } = observed.node;
+    const symptom = verified.has(name) ? findLateSymptom(observed, observation.kubernetes) : undefined;
+    const isOffOnPurpose = symptom?.kind === "silent" && mayBeOff.includes(name);
+    return symptom === undefined || isOffOnPurpose ? [] : [{ name, symptom }];
+  });
+  if (failed.length === 0) return result;
+
+  for (const { name, symptom } of failed) {
+    recordFault(name, "fail", { code: "node_failed", message: describeLateFailure(name, symptom.text) }, execution);
+  }
+
+  const names = shortList(
+    failed.map(({ name }) => name),
+    10,
+  );
+  const cause = hasUnchangedOutage(observation, mayBeOff, execution)
+    ? "but unchanged nodes are offline too"
+    : "so the change is the likely cause";
+  const message = `${result.reason.message}. ${names} failed after passing verification, ${cause}`;
+  return { ...result, reason: { ...result.reason, message } };
+}
+
+/** Checks whether a node that the operation hasn't changed is unexpectedly offline, as after a power cut. */
+function hasUnchangedOutage(
+  { nodes }: ClusterObservation,
+  mayBeOff: readonly string[],
+  { journal, intent }: Execution,
+) {
+  const changed = journal
+    .nodes()
+    .filter(hasBeenChanged)
+    .map(({ name }) => name);
+  const explained = new Set([...changed, ...mayBeOff, ...(intent.absent ?? [])]);
+  return nodes.some(({ node, reading }) => reading.kind === "problem" && !explained.has(node.name));
+}

@@ -1,0 +1,100 @@
+/** Watches the verified nodes while another node has an unconfirmed change. See `rules/unconfirmed-change.ts`. */
+
+import type { Node } from "../../../desired/cluster/cluster.ts";
+import type { Symptom } from "../../../health/node-symptoms.ts";
+import { observeInKubernetes } from "../../../health/observe-cluster.ts";
+import { revertHint } from "../../../health/repair.ts";
+import { ignoreUserError, type UserError } from "../../../shared/errors.ts";
+import type { Execution } from "../../execution/execution.ts";
+import { sampleMs, withTimeout } from "../../execution/poll.ts";
+import { LateFailureError } from "../../execution/unhealthy-node.ts";
+import { describeLateFailure } from "../../rules/changed-nodes.ts";
+import { findLateSymptom, graceSecondsOf, hasUnconfirmedChange } from "../../rules/unconfirmed-change.ts";
+import { listVerifiedNames, waitingCode } from "../../state/operation-record.ts";
+
+/** Runs a wait of the changing node. The signal aborts if a verified node fails. */
+export type WhileWatching = <T>(wait: (signal: AbortSignal) => Promise<T>) => Promise<T>;
+
+const unreachable: Symptom = { kind: "silent", text: "it is unreachable" };
+
+/**
+ * Returns a wrapper for the waits of a node's task. If a verified node fails during such a wait, the wrapper calls
+ * `undo` at once, ends the wait, and throws UserError `waiting`.
+ */
+export function watchChangedNodes(
+  changing: Node,
+  undo: (failure: string) => Promise<void>,
+  execution: Execution,
+): WhileWatching {
+  const { journal, cluster, clock } = execution;
+  /** In Unix milliseconds, by node name. It spans the waits, because a failure may begin at the end of one. */
+  const failingSince = new Map<string, number>();
+
+  const watchNode = async (node: Node, signal: AbortSignal): Promise<UserError> => {
+    for (;;) {
+      await clock.sleep(sampleMs, signal);
+      const since = failingSince.get(node.name) ?? clock.now();
+      const symptom = await readSymptom(node, since, { ...execution, signal });
+      if (symptom === undefined) failingSince.delete(node.name);
+      else failingSince.set(node.name, since);
+
+      if (symptom === undefined || clock.now() - since < graceSecondsOf(symptom) * 1000) continue;
+      // If the changing node is unreachable too, this runner may have lost its connection.
+      if (await execution.ports.probes.nodes.machineStatus(changing, { signal })) return lateFailure(node, symptom);
+      failingSince.delete(node.name);
+    }
+  };
+
+  return async (wait) => {
+    const isAtRisk = hasUnconfirmedChange(journal.entry(changing.name), journal.current(), cluster.operations);
+    const watched = isAtRisk ? chooseWatched(execution) : [];
+    if (watched.length === 0) return wait(execution.signal);
+
+    const over = new AbortController();
+    const signal = AbortSignal.any([execution.signal, over.signal]);
+    const waiting = wait(signal);
+    const failing = Promise.race(watched.map((node) => watchNode(node, signal)));
+    const failure = await Promise.race([waiting.then(() => undefined), failing]).finally(() => over.abort());
+    if (failure === undefined) return waiting;
+
+    // The wait may be in the middle of a slow call, so don't let it delay the undo.
+    await undo(failure.message).finally(() => waiting.catch(() => undefined));
+    throw failure;
+  };
+}
+
+/** Chooses the first and the most recently verified nodes, and any other that was last seen unhealthy. */
+function chooseWatched(execution: Execution): readonly Node[] {
+  const { nodes, journal, observer } = execution;
+  const verified = listVerifiedNames(journal.current());
+  const chosen = new Set(observer.watchedNodes(verified));
+  const isVerified = new Set(verified);
+  return nodes.filter(({ name }) => chosen.has(name) || (isVerified.has(name) && observer.wasUnhealthy(name)));
+}
+
+/**
+ * Reads a verified node's first symptom. A healthy node costs one call.
+ *
+ * The calls to an offline node can take half a minute to fail, so they only get the rest of the grace period.
+ * @param since when the node began to fail, or now
+ */
+async function readSymptom(node: Node, since: number, execution: Execution): Promise<Symptom | undefined> {
+  const { ports, observer, clock } = execution;
+  const secondsLeft = graceSecondsOf(unreachable) - (clock.now() - since) / 1000;
+  const readStatus = (signal: AbortSignal) => ports.probes.nodes.machineStatus(node, { signal });
+  const seconds = Math.max(secondsLeft, minCallSeconds);
+  const status = await withTimeout("The call", execution, seconds, readStatus).catch(ignoreUserError);
+  if (status === undefined) return unreachable;
+  if (status.stage === "running" && status.ready && !observer.wasUnhealthy(node.name)) return undefined;
+
+  const observed = { node, reading: await ports.probes.nodes.observe(node, execution) };
+  return findLateSymptom(observed, await observeInKubernetes(observed, ports.probes, execution));
+}
+
+const minCallSeconds = 5;
+
+function lateFailure({ name }: Node, symptom: Symptom): UserError {
+  const advice = symptom.kind === "silent" ? `Check the console of ${name}. ` : "";
+  const hint = `${advice}${revertHint} Otherwise run \`continue\` when ${name} is healthy.`;
+  return new LateFailureError(describeLateFailure(name, symptom.text), { code: waitingCode, hint });
+}
