@@ -3,6 +3,7 @@
 import { randomInt } from "node:crypto";
 import { runBadBatchChange, runBadChange } from "../test/fuzz/run-bad-change.ts";
 import { runFleetSchedule } from "../test/fuzz/run-fleet-schedule.ts";
+import { runLateFailure } from "../test/fuzz/run-late-failure.ts";
 import { runMergeSchedule, runSoloSchedule, runVersionsMergeSchedule } from "../test/fuzz/run-merge-schedule.ts";
 import { runRecoverySchedule } from "../test/fuzz/run-recovery-schedule.ts";
 import { runBatchSchedule, runSchedule, runVersionsSchedule } from "../test/fuzz/run-schedule.ts";
@@ -15,6 +16,7 @@ const chosen = new Map([
   ["--fleets", { runs: [runFleetSchedule], seeds: 300 }],
   ["--batches", { runs: [runBatchSchedule, runBadBatchChange], seeds: 1000 }],
   ["--bad-changes", { runs: [runBadChange], seeds: 3000 }],
+  ["--late-failures", { runs: [runLateFailure], seeds: 1000 }],
   ["--untidy", { runs: [runUntidySchedule], seeds: 3000 }],
   ["--storage", { runs: [runStorageSchedule], seeds: 1000 }],
   ["--versions", { runs: [runVersionsSchedule, runVersionsMergeSchedule], seeds: 1000 }],
@@ -23,7 +25,7 @@ const { runs, seeds } = chosen ?? faults;
 const [count = seeds, first = randomInt(1e9)] = process.argv.slice(chosen ? 3 : 2).map(Number);
 if (!Number.isInteger(count) || count < 1 || !Number.isInteger(first)) {
   console.error(
-    "Usage: npm run fuzz -- [--merges | --fleets | --batches | --bad-changes | --untidy | --storage | --versions] [number of seeds] [first seed]",
+    "Usage: npm run fuzz -- [--merges | --fleets | --batches | --bad-changes | --late-failures | --untidy | --storage | --versions] [number of seeds] [first seed]",
   );
   process.exit(2);
 }

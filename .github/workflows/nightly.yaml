@@ -47,6 +47,7 @@ jobs:
       - run: npm run fuzz -- --untidy 50 1
       - run: npm run fuzz -- --storage 100 1
       - run: npm run fuzz -- --bad-changes 100 1
+      - run: npm run fuzz -- --late-failures 100 1
       - run: npm run fuzz -- --fleets 6 1
 
   # CI always runs the property tests with the same seed.

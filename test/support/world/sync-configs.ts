@@ -45,3 +45,5 @@ export function syncing(live: ConfigValues, desired: ConfigValues) {
 export const needsReboot = "  env:\n    MARK: needs-reboot\n";
 export const needsNoReboot = '  sysctls:\n    vm.max_map_count: "2"\n';
 export const since112 = "---\napiVersion: v1alpha1\nkind: ResolverConfig\nnameservers:\n  - address: 10.0.0.53\n";
+export const routingRule =
+  '---\napiVersion: v1alpha1\nkind: RoutingRuleConfig\nname: "1000"\nsrc: 198.51.100.0/24\ntable: "100"\n';

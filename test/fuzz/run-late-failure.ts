@@ -1,0 +1,132 @@
+/**
+ * Rolls out a change that breaks its nodes at any time after it becomes active, and checks two laws:
+ * - No config stays unconfirmed, or is confirmed, on a node after a verified node has visibly failed.
+ * - The result lists no failed node as done, and names the change as the likely cause.
+ */
+
+import assert from "node:assert/strict";
+import fc from "fast-check";
+import type { Part } from "../../simulators/defects.ts";
+import type { OperationProgress } from "../../src/operations/state/operation.ts";
+import { nodesNamed } from "../support/world/lacking.ts";
+import { operateScene } from "../support/world/operate-scene.ts";
+import { needsNoReboot, needsReboot, routingRule, syncing } from "../support/world/sync-configs.ts";
+import { hasPart, type World, type WorldNode } from "../support/world/world.ts";
+import type { ScheduleResult } from "./run-schedule.ts";
+import { sample } from "./sample.ts";
+
+const changes = {
+  config: { desired: { machine: needsNoReboot }, mark: "max_map_count" },
+  network: { desired: { documents: routingRule }, mark: "RoutingRuleConfig" },
+  "network and reboot": { desired: { documents: routingRule, machine: needsReboot }, mark: "RoutingRuleConfig" },
+  "network and Talos": { desired: { documents: routingRule, talos: "v1.13.9" }, mark: "RoutingRuleConfig" },
+  reboot: { desired: { machine: needsReboot }, mark: "needs-reboot" },
+};
+
+const lateFailure = fc.record({
+  change: fc.constantFrom("config", "network", "network and reboot", "network and Talos", "reboot"),
+  part: fc.constantFrom<Part>("network", "network", "node", "kubelet", "etcd", "kube-apiserver"),
+  afterSeconds: fc.oneof(fc.integer({ min: 0, max: 160 }), fc.integer({ min: 0, max: 600 })),
+  names: fc.constantFrom(["m1", "m2", "m3"], ["m1", "w1", "w2", "w3"], ["m1", "m2", "m3", "w1", "w2", "w3", "w4"]),
+  maxUnavailable: fc.constantFrom(1, 1, 2),
+});
+
+/** Talos needs 15 seconds to notice a failed static pod. A poll, the grace period and the undo add the rest. */
+const reactionMs = 45_000;
+/** The failure must be visible by then. */
+const lagMs = 16_000;
+
+export async function runLateFailure(seed: number): Promise<ScheduleResult> {
+  const schedule = sample(lateFailure, seed);
+  const { change, part, afterSeconds, names, maxUnavailable } = schedule;
+  const scene = await operateScene({
+    ...syncing({}, changes[change].desired),
+    nodes: nodesNamed(...names),
+    settings: `    operations: { rebootTimeout: 2m, restartTimeout: 2m, maxUnavailable: ${maxUnavailable} }\n`,
+  });
+  const { world } = scene;
+  world.log.push(JSON.stringify(schedule));
+  const hasChange = ({ config }: WorldNode) => String(config).includes(changes[change].mark);
+  world.defects = (one) => (hasChange(one) && hasPart(one.node, part) ? [{ part, afterMs: afterSeconds * 1000 }] : []);
+
+  const watch = new FailureWatch(world, hasChange);
+  try {
+    const result = await scene.operate("sync --accept-downtime", { onOperation: (progress) => watch.follow(progress) });
+    assert(result !== undefined && result.progress.state !== "refused", "the sync didn't start");
+    world.log.push(`# ${result.progress.state}: ${result.progress.reason?.message}`);
+    assert.deepEqual(watch.violations, []);
+    checkResult(result.progress, watch);
+    return { log: world.log };
+  } catch (error) {
+    return { log: world.log, failure: `${error} (npm run fuzz -- --late-failures 1 ${seed})` };
+  }
+}
+
+function checkResult({ nodes, reason }: OperationProgress, watch: FailureWatch): void {
+  // If no node answers, the runner can't tell their failure from its own.
+  if (watch.isAllOffline()) return;
+
+  for (const name of watch.listFailedFor(lagMs)) {
+    assert.equal(nodes.find((node) => node.name === name)?.state, "failed", `false done: ${name} has failed`);
+    assert.match(
+      reason?.message ?? "",
+      /likely cause|roll(ed )?back/,
+      `the result doesn't blame the change for ${name}`,
+    );
+  }
+}
+
+/** Checks the first law every second. */
+class FailureWatch {
+  readonly violations: string[] = [];
+  readonly #world: World;
+  readonly #hasChange: (one: WorldNode) => boolean;
+  readonly #verified = new Set<string>();
+  readonly #failedAt = new Map<string, number>();
+  #trying = new Set<WorldNode>();
+
+  constructor(world: World, hasChange: (one: WorldNode) => boolean) {
+    this.#world = world;
+    this.#hasChange = hasChange;
+    this.#check();
+  }
+
+  follow({ nodes }: OperationProgress): void {
+    for (const { name, state } of nodes) {
+      if (state === "done" || state === "partly-done") this.#verified.add(name);
+      if (state === "running") this.#verified.delete(name);
+    }
+  }
+
+  /** Names the verified nodes that have been broken for this long. */
+  listFailedFor(ms: number): readonly string[] {
+    return [...this.#failedAt].flatMap(([name, at]) => (this.#world.time.now() - at >= ms ? name : []));
+  }
+
+  isAllOffline(): boolean {
+    return this.#world.nodes.every(({ broken }) => broken.has("network"));
+  }
+
+  #check(): void {
+    const { nodes, time } = this.#world;
+    for (const { node, broken } of nodes) {
+      if (broken.size === 0 || !this.#verified.has(node.name)) this.#failedAt.delete(node.name);
+      else if (!this.#failedAt.has(node.name)) this.#failedAt.set(node.name, time.now());
+    }
+
+    const changed = nodes.filter(this.#hasChange);
+    const confirmed = changed.filter((one) => this.#trying.has(one) && one.endTry === undefined);
+    this.#trying = new Set(changed.filter(({ endTry }) => endTry !== undefined));
+    // Only Talos can undo the config of a node that is cut off.
+    const reachable = [...this.#trying].filter(({ broken }) => !broken.has("network"));
+    this.#forbid(confirmed, "was confirmed", lagMs);
+    this.#forbid(reachable, "is still in try mode", reactionMs);
+    time.after(1000, () => this.#check());
+  }
+
+  #forbid([one]: readonly WorldNode[], what: string, afterMs: number): void {
+    const [failed] = this.listFailedFor(afterMs);
+    if (one && failed && this.violations.length === 0)
+      this.violations.push(`${one.node.name} ${what} after ${failed} has failed`);
+  }
+}

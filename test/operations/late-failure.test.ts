@@ -1,0 +1,195 @@
+/** A change that fails after its first node was verified doesn't reach a second node for good. */
+
+import { describe, expect, it } from "vitest";
+import type { Part } from "../../simulators/defects.ts";
+import type { OperationResult } from "../../src/operations/operate.ts";
+import { atStep } from "../support/world/at-step.ts";
+import { nodesNamed, outcomeOf } from "../support/world/lacking.ts";
+import { operateScene, type SceneOptions } from "../support/world/operate-scene.ts";
+import { needsNoReboot, needsReboot, routingRule, syncing } from "../support/world/sync-configs.ts";
+import type { WorldNode } from "../support/world/world.ts";
+
+const workers = nodesNamed("m1", "w1", "w2", "w3");
+const controlPlane = nodesNamed("m1", "m2", "m3");
+const network = syncing({}, { documents: routingRule });
+const sysctl = syncing({}, { machine: needsNoReboot });
+
+const isChanged = (config: Uint8Array | undefined) => /RoutingRule|max_map|needs-reboot/.test(String(config));
+const statesOf = (result: OperationResult | undefined) =>
+  Object.fromEntries(result?.progress.nodes.map(({ name, state }) => [name, state]) ?? []);
+
+async function failingLate(options: SceneOptions, part?: Part, seconds = 0) {
+  const scene = await operateScene({ nodes: workers, ...network, ...options });
+  const { world } = scene;
+  world.defects = ({ config }) => (part && isChanged(config) ? [{ part, afterMs: seconds * 1000 }] : []);
+  const namesOf = (matches: (one: WorldNode) => boolean) => world.nodes.filter(matches).map(({ node }) => node.name);
+  const changed = () => namesOf(({ config, staged }) => isChanged(config) || isChanged(staged));
+  return { ...scene, changed, broken: () => namesOf(({ broken }) => broken.size > 0) };
+}
+
+describe("a change that takes a verified node offline", () => {
+  it.each([
+    { command: "sync", nodes: workers, seconds: 50, first: "w1", second: "w2" },
+    { command: "apply all", nodes: workers, seconds: 59, first: "w1", second: "w2" },
+    { command: "apply all --mode try --for 10m", nodes: workers, seconds: 50, first: "w1", second: "w2" },
+    { command: "sync", nodes: controlPlane, seconds: 70, first: "m2", second: "m3" },
+  ])("is undone on $second during $command", async ({ command, nodes, seconds, first, second }) => {
+    const { world, operate, changed, broken } = await failingLate({ nodes }, "network", seconds);
+    let mostBroken = 0;
+    const count = () => {
+      mostBroken = Math.max(mostBroken, broken().length);
+      world.time.after(1000, count);
+    };
+    count();
+
+    const result = await operate(command);
+    await world.time.elapse(600_000);
+
+    expect([mostBroken, changed()]).toEqual([1, [first]]);
+    expect(statesOf(result)).toMatchObject({ [first]: "failed", [second]: "reverted" });
+    expect(result?.progress.reason).toMatchObject({
+      message: `${first} became unhealthy after the change: it is unreachable. The change was rolled back on ${second}. ${first} failed after passing verification, so the change is the likely cause`,
+      hint: expect.stringMatching(/^Check the console of .* revert it/),
+    });
+  });
+
+  it("is also undone on the nodes that were confirmed in between, if it is a network change", async () => {
+    const { world, operate, changed, broken } = await failingLate({}, "network", 75);
+
+    const result = await operate("sync");
+    await world.time.elapse(600_000);
+
+    expect([changed(), broken()]).toEqual([["w1"], ["w1"]]);
+    expect(statesOf(result)).toEqual({ w1: "failed", w2: "reverted", w3: "reverted", m1: "not-started" });
+  });
+
+  it("is undone on a whole batch", async () => {
+    const options = {
+      nodes: nodesNamed("m1", "w1", "w2", "w3", "w4"),
+      settings: "    operations: { maxUnavailable: 3 }\n",
+    };
+    const { operate, changed } = await failingLate(options, "network", 45);
+
+    expect(statesOf(await operate("sync"))).toMatchObject({ w1: "failed", w2: "reverted", w3: "reverted" });
+    expect(changed()).toEqual(["w1"]);
+  });
+
+  it("is undone by the run that resumes a killed one", async () => {
+    const scene = await failingLate({ nodes: nodesNamed("m1", "w1", "w2") });
+    const { world } = scene;
+    const process = world.process("killed");
+    world.onTry = ({ node }) => {
+      process.dead = node.name === "w2";
+    };
+    await scene.operate("apply all", { process });
+    world.unreachable.add("w1");
+    await world.time.elapse(20_000);
+
+    const result = await scene.continue();
+
+    expect([statesOf(result), scene.changed()]).toEqual([{ w1: "failed", w2: "reverted", m1: "not-started" }, ["w1"]]);
+  });
+
+  it("is removed from the disk of a node that was about to reboot", async () => {
+    const settings = "    operations: { maxUnavailable: 2 }\n";
+    const options = { ...syncing({}, { machine: needsReboot }), nodes: nodesNamed("m1", "w1", "w2"), settings };
+    const { world, operate, changed } = await failingLate(options);
+
+    const result = await operate(
+      "sync w1 w2",
+      atStep("w2", "drain", () => world.unreachable.add("w1")),
+    );
+
+    expect(statesOf(result)).toEqual({ w1: "failed", w2: "reverted" });
+    expect([changed(), world.reboots, world.at("w2").cordon]).toEqual([["w1"], ["w1"], undefined]);
+  });
+});
+
+it.each(["etcd", "node", "kubelet", "kube-apiserver"] as const)(
+  "a change that breaks %s on a verified node is undone on the next node first",
+  async (part) => {
+    const { world, operate, changed, broken } = await failingLate({ ...sysctl, nodes: controlPlane }, part, 60);
+    const whenUndone: string[][] = [];
+
+    const result = await operate(
+      "sync",
+      atStep("m3", "revert", () => whenUndone.push(broken())),
+    );
+
+    expect(whenUndone).toEqual([["m2"]]);
+    expect([outcomeOf(result), changed(), world.hasQuorum]).toEqual(["canary_failed", [], true]);
+    expect(statesOf(result)).toEqual({ m2: "failed", m3: "reverted", m1: "not-started" });
+  },
+);
+
+describe("a verified node that fails for another reason", () => {
+  it("doesn't stop the rollout if it is back within seconds", async () => {
+    const { world, operate } = await failingLate({});
+    expect(
+      outcomeOf(
+        await operate(
+          "sync",
+          atStep("w2", "verify", () => world.cutOff("w1", 12_000)),
+        ),
+      ),
+    ).toBe("succeeded");
+  });
+
+  it("only pauses the operation, unless that happens again", async () => {
+    const scene = await failingLate({});
+    const cutOff = () => atStep("w2", "verify", () => scene.world.cutOff("w1", 30_000));
+
+    const paused = await scene.operate("sync", cutOff());
+    expect(statesOf(paused)).toMatchObject({ w1: "done", w2: "reverted" });
+    expect(paused?.progress).toMatchObject({
+      state: "paused",
+      reason: { message: expect.stringMatching(/healthy again$/) },
+    });
+
+    expect(outcomeOf(await scene.continue(cutOff()))).toBe("node_failed");
+    expect(outcomeOf(await scene.continue())).toBe("succeeded");
+    expect(scene.changed()).toHaveLength(4);
+  });
+
+  it("doesn't cost the confirmed nodes their change while an earlier node works", async () => {
+    const { world, operate, changed } = await failingLate({ nodes: nodesNamed("m1", "w1", "w2", "w3", "w4") });
+
+    await operate(
+      "sync",
+      atStep("w4", "verify", () => world.unreachable.add("w2")),
+    );
+
+    expect(changed()).toEqual(["w1", "w2", "w3"]);
+  });
+
+  it("isn't blamed on the change if an unchanged node is offline too", async () => {
+    const { world, operate } = await failingLate({});
+    const powerCut = () => world.unreachable.add("w1").add("w3");
+
+    const result = await operate("sync", atStep("w2", "verify", powerCut));
+
+    expect(result?.progress.reason?.message).toMatch(/but unchanged nodes are offline too$/);
+  });
+
+  it("may restart its scheduler while the next node changes", async () => {
+    const { world, operate } = await failingLate({ ...sysctl, nodes: controlPlane });
+    const restart = () => {
+      world.at("m2").broken.follow([{ part: "kube-scheduler" }]);
+      world.time.after(35_000, () => world.follow(world.at("m2")));
+    };
+
+    expect(outcomeOf(await operate("sync", atStep("m3", "verify", restart)))).toBe("succeeded");
+  });
+});
+
+it("a verified node that goes offline while no other node changes is listed as failed", async () => {
+  const { world, operate } = await failingLate({ settings: "    operations: { rebootTimeout: 2m }\n" });
+
+  const result = await operate(
+    "sync",
+    atStep("w2", "confirm", () => world.unreachable.add("w1")),
+  );
+
+  expect(statesOf(result)).toMatchObject({ w1: "failed", w3: "not-started" });
+  expect(result?.progress.reason?.message).toMatch(/the change is the likely cause$/);
+});
