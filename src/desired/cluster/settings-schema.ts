@@ -373,7 +373,7 @@ const operations = z.strictObject({
     duration,
     "How long a changed node has to stay healthy before the next node starts (default: 30s).",
   ),
-  autoRevert: optional(z.boolean(), "Automatically roll back a node that fails after a change (default: true)."),
+  autoRevert: optional(z.boolean(), "Automatically roll back a node that fails after a change (default: true). A network change without a reboot is always rolled back."),
   testPod: optional(
     z.union([matching(/^[a-z0-9[][\w.:/@[\]-]*$/, testPodRule), z.literal(false)], testPodRule),
     `The BusyBox image of the pod that tests a node before and after its change, or false to disable the test pod (default: ${defaultTestPodImage}).`,
