@@ -7,6 +7,7 @@ import { defaultKubernetes } from "../talos/releases.ts";
 import type { SchematicFacts } from "../talos/schematic/create-schematic-lookup.ts";
 import { nodeAt } from "../talos/tree/config-node.ts";
 import { type MachineConfig, parseSimilarConfig, rootDocument } from "../talos/tree/machine-config.ts";
+import { checkRunningVersion, checkTargetVersion } from "../talos/validation/check-supported.ts";
 import { compareConfigs } from "./compare-configs.ts";
 import { checkImageChange, compareImages } from "./compare-images.ts";
 import { compareKubernetes, describeKubernetesChanges, type KubernetesChange } from "./compare-kubernetes.ts";
@@ -50,6 +51,7 @@ export function compareNode(
 
   // Don't suggest `--allow` for an invalid config, because no consent would allow it.
   const isInvalid = desired.notes.some(({ severity }) => severity === "error");
+  const isChanging = differs.config || differs.image || versionNotes.length > 0;
   const common = {
     node: desired.node,
     image,
@@ -63,6 +65,7 @@ export function compareNode(
       ...(isInvalid ? [] : noteUnknownChanges(documents)),
       ...releaseNotes,
       ...checkIdentity(desired, live),
+      ...(isChanging ? checkSupported(live.version, version) : []),
       ...checkImageChange(desired, live),
       ...versionNotes,
       ...explainReboot(documents, live.version),
@@ -86,6 +89,12 @@ export function compareNode(
 /** Checks whether a node without a config in Git wants a Kubernetes version other than Talos' default. */
 function leavesDefault({ config }: DesiredState, { desired }: KubernetesChange, { version }: LiveNode): boolean {
   return config === undefined && desired !== `v${defaultKubernetes(version)}`;
+}
+
+/** Warns that the commands will refuse to change the node. */
+function checkSupported(running: string, desired: string): readonly Note[] {
+  const notes = checkRunningVersion("The node", running);
+  return notes.length > 0 ? notes : checkTargetVersion("The node", desired);
 }
 
 function pendingNote(live: LiveNode): readonly Note[] {

@@ -334,6 +334,9 @@ export function firstWith(feature: Feature, version = ""): string {
   return start.version;
 }
 
+/** The oldest release whose nodes we change, such as `1.9`. */
+export const oldestSupported = `1.${table[0].minor}`;
+
 const newestMinor = Math.max(...releases.map(({ minor }) => minor));
 
 /** The last known patch release of the newest minor version in the table, such as `v1.15.0`. */

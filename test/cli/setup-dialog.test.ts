@@ -86,6 +86,13 @@ test("reports the file and line of an invalid config, and tuppr's newer version"
   expect(output).toContain("specify Talos v1.11.5, but tuppr is already set to v1.13.4 (apps/tuppr.yaml:5)");
 });
 
+test("says how to upgrade a cluster whose Talos is too old", async () => {
+  const versions = "talosVersion: v1.7.6\nkubernetesVersion: v1.30.1";
+  const { output } = await tryWithoutSettings(replacing(smallTalhelper(), talenv, /.*/s, versions));
+
+  expect(output).toMatch(/uses Talos v1\.7\.6, but .*talosctl upgrade --preserve/s);
+});
+
 test.each([
   { version: "v1.11.4", warns: false },
   { version: "v1.11.5", warns: false },

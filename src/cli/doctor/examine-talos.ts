@@ -6,7 +6,9 @@ import { identifyNodes } from "../../desired/layouts/identify-nodes.ts";
 import { gateEndpoints } from "../../health/gates/gate-access.ts";
 import type { ObservedNode, TalosAccess } from "../../health/observation.ts";
 import { openTalos } from "../../open-cluster.ts";
+import type { Note } from "../../shared/errors.ts";
 import { isDueForRenewal, renewCommand } from "../../shared/renewal.ts";
+import { checkRunningVersion } from "../../talos/validation/check-supported.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import { clusterOptions, openContext, type Repository, withContextOption } from "../terminal/open-repository.ts";
 import { type Finding, type Findings, findingsOf, tryCheck } from "./finding.ts";
@@ -34,7 +36,8 @@ async function examineNodes(call: CommandCall, cluster: Cluster, repository: Rep
   const identified = await identifyNodes(cluster, await openContext(call, cluster, repository));
   const nodes = identified.flatMap((node) => ("error" in node ? [] : [node]));
   const answers = await probeNodes(talos, nodes, call);
-  return [...checkReachability(cluster, answers), ...checkEndpoints(talos.nodes.access, answers)];
+  const unsupported = noteUnsupportedNodes(answers).map(({ code, message, hint }) => warning(code, message, hint));
+  return [...checkReachability(cluster, answers), ...unsupported, ...checkEndpoints(talos.nodes.access, answers)];
 }
 
 /** Contacts all nodes in parallel, and returns the results in the same order. A timeout becomes a `problem`. */
@@ -101,6 +104,13 @@ export interface ProbeResult {
   /** The kind of failure, such as `timeout`. Undefined if the node responded. */
   readonly problem: string | undefined;
   readonly observed?: ObservedNode;
+}
+
+/** Warns of the nodes that no command would change, because their Talos is too old. */
+export function noteUnsupportedNodes(answers: readonly ProbeResult[]): readonly Note[] {
+  return answers.flatMap(({ node, observed }) =>
+    observed?.reading.kind === "read" ? checkRunningVersion(node, observed.reading.facts.version) : [],
+  );
 }
 
 /** Warns if the talosconfig reaches the nodes through their virtual IP. */

@@ -10,10 +10,11 @@ import { identifyNodes } from "../../desired/layouts/identify-nodes.ts";
 import { openTalos } from "../../open-cluster.ts";
 import { UserError } from "../../shared/errors.ts";
 import { testUrl } from "../doctor/examine-notifications.ts";
-import { probeNodes } from "../doctor/examine-talos.ts";
+import { noteUnsupportedNodes, probeNodes } from "../doctor/examine-talos.ts";
 import { findingsOf } from "../doctor/finding.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import { clusterOptions, openContext, type Repository, withContextOption } from "../terminal/open-repository.ts";
+import { showNotes } from "../terminal/show-error.ts";
 import { type Creation, secretCreation } from "./creation.ts";
 import { askCredential, type Credential } from "./credentials/ask-credential.ts";
 import type { CredentialContext } from "./credentials/try-credential.ts";
@@ -248,6 +249,8 @@ async function findIssuer(call: CommandCall, local: Repository, cluster: Cluster
   const identified = await identifyNodes(cluster, await openContext(call, cluster, local));
   const nodes = identified.filter((node): node is Node => !("error" in node) && node.role === "controlplane");
   const answers = await withTalos((talos) => probeNodes(talos, nodes, call));
+  showNotes(noteUnsupportedNodes(answers), call.output);
+
   const node = nodes.find((_, index) => answers[index]?.problem === undefined);
   if (node === undefined)
     throw new UserError(`No control plane node of the cluster ${cluster.name} is reachable from here`, {

@@ -7,9 +7,11 @@ import { hasConfigs } from "../../desired/cluster/require-configs.ts";
 import type { DesiredState } from "../../desired/config/desired-node.ts";
 import { openRenderContext } from "../../desired/config/open-render-context.ts";
 import { readProposed } from "../../desired/settings/propose-clusters.ts";
+import { desiredTarget } from "../../health/intent.ts";
 import { logLine } from "../../report/text/terminal.ts";
 import { formatLocation, type Note, UserError } from "../../shared/errors.ts";
 import { shortList } from "../../shared/plain-text.ts";
+import { checkDesiredVersion } from "../../talos/validation/check-supported.ts";
 import { listVersionFiles } from "../init/find-versions.ts";
 import { type ProposedSettings, proposeSettings, withNewFiles } from "../init/propose-settings.ts";
 import {
@@ -73,6 +75,7 @@ export async function findSetupLayout(call: CommandCall, { files, local }: Setup
     const isInvalid = finding.nodes.some(hasFailed);
     if (isInvalid) output.say(formatFinding(finding, output.color.stderr).trimEnd());
     showNotes(await noteNewerTuppr(cluster, listBuilt(finding), local.files, call.signal), output);
+    showNotes(noteUnsupported(cluster, listBuilt(finding)), output);
     if (isInvalid && isDetected) throw explainFailure(finding);
   }
 
@@ -94,6 +97,12 @@ export async function findSetupLayout(call: CommandCall, { files, local }: Setup
   const patterns = [...toPatterns([...used.keys()].sort())];
   const uncovered = versionFiles.filter((path) => !patterns.some((pattern) => posix.matchesGlob(path, pattern)));
   return { ...settings, clusters, nodes, used, usesSops, paths: [...patterns, ...uncovered, defaultSettingsPath] };
+}
+
+/** Warns once for each version in the repository whose nodes no command would change. */
+function noteUnsupported({ name }: Cluster, nodes: readonly DesiredState[]): readonly Note[] {
+  const versions = new Set(nodes.map((node) => desiredTarget(node).version));
+  return [...versions].flatMap((version) => checkDesiredVersion(name, version));
 }
 
 async function detectSettings(call: CommandCall, local: Repository): Promise<ProposedSettings> {

@@ -16,6 +16,13 @@ export const imageCodes = {
       },
     ],
   },
+  talos_unsupported: {
+    isSurprise: false,
+    areas: [],
+    severity: "error",
+    when: "the command would change a node that runs a Talos version before 1.9, or would install such a version",
+    fix: "[Upgrade the node with talosctl](../status.md#supported-versions), or choose a newer version.",
+  },
   image_missing: {
     isSurprise: false,
     areas: [],

@@ -6,9 +6,11 @@ import type { Redactor } from "../../diff/redaction/create-redactor.ts";
 import type { MachineProbe } from "../../health/bare-machine.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import { gateIdentity } from "../../health/gates/gate-identity.ts";
-import type { ClusterObservation } from "../../health/observation.ts";
+import type { ClusterObservation, ObservedNode } from "../../health/observation.ts";
 import type { Abortable } from "../../health/probes.ts";
 import { ignoreKubernetesError } from "../../shared/errors.ts";
+import { checkRunningVersion } from "../../talos/validation/check-supported.ts";
+import { refuseUnsupported } from "../engine/gates/gate-older-talos.ts";
 import { planInstalls } from "../engine/installs/plan-installs.ts";
 import { bindParts } from "../engine/planning/bind-plan.ts";
 import { type ExecutablePlan, intentOf, type PlanInputs, toPrepared } from "../engine/planning/executable-plan.ts";
@@ -68,9 +70,11 @@ export async function prepareBootstrap(
 
   const stagesToRun = stages.filter(({ skipReason }) => skipReason === undefined);
   const intent = intentOf(command, { traits, absences: [] }, []);
+  const startsEtcd = stagesToRun.some(({ name }) => name === "kubernetes");
   const warnsOfLeftovers = stagesToRun.length > 0 && selectedNames.includes("resources");
   const findings = [
     ...observation.nodes.flatMap((node) => gateIdentity(observation, node, intent)),
+    ...(startsEtcd ? observation.nodes.flatMap(gateOlderMember) : []),
     ...gateFirstStage(stagesToRun[0]?.name, observation),
     ...(await gateSkippedEtcd(stagesToRun, observation, access.machines, { signal })),
     ...stagesToRun.flatMap(({ stage }) => stage.findings ?? []),
@@ -95,6 +99,12 @@ export async function prepareBootstrap(
     takesSnapshot: false,
     changeNodes: (execution) => runStages(stages, execution),
   };
+}
+
+/** Refuses to start etcd on an unsupported Talos. A bootstrap has no tasks for `gateOlderTalos` to check. */
+function gateOlderMember({ node, reading }: ObservedNode): readonly GateFinding[] {
+  if (node.role !== "controlplane" || reading.kind !== "read") return [];
+  return checkRunningVersion(node.name, reading.facts.version).map((note) => refuseUnsupported(node.name, note));
 }
 
 /** Checks whether the journal holds this command. A bootstrap of all stages covers any earlier bootstrap. */

@@ -10,7 +10,8 @@ import { pendingInstall, previousSystem, runsSystem } from "../../diff/install-r
 import type { GateFinding } from "../../health/gate.ts";
 import { isEtcdTooOld, pinEtcdHint } from "../../health/is-etcd-too-old.ts";
 import type { NodeFacts } from "../../health/observation.ts";
-import { parseTalosVersion } from "../../talos/images/talos-version.ts";
+import { atLeast, parseTalosVersion } from "../../talos/images/talos-version.ts";
+import { oldestSupported } from "../../talos/releases.ts";
 import { parseMachineConfig } from "../../talos/tree/machine-config.ts";
 import { findUnreadableParts } from "../../talos/validation/find-new-errors.ts";
 import type { Baseline } from "../state/operation-record.ts";
@@ -40,7 +41,7 @@ export async function gateRollback(
 }
 
 /**
- * Checks that the other boot entry can read the config and etcd's data.
+ * Checks that the other boot entry is supported, and can read the config and etcd's data.
  *
  * A Talos that can't read its config never opens its API.
  * See Talos v1.13.9, internal/app/machined/pkg/controllers/{config/acquire,runtime/api_service_config}.go.
@@ -56,6 +57,10 @@ async function gateConfig(
   const version = versionAfterRollback(facts);
   const assumedMinor = version.slice("v".length, -".0".length);
   const entryDescription = recordedVersion === undefined ? `may be Talos ${assumedMinor}` : `is ${recordedVersion}`;
+
+  if (!atLeast(version, oldestSupported)) {
+    return [refusal(node, `its other boot entry ${entryDescription}, which talos-chatops doesn't support`)];
+  }
 
   const pinsEtcd = valuesAt(config, "cluster.etcd.image").length > 0;
   if (!pinsEtcd && isEtcdTooOld(version, facts)) {

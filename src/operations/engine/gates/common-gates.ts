@@ -27,6 +27,7 @@ import { gateKnownFaults } from "./gate-known-faults.ts";
 import { gateLock } from "./gate-lock.ts";
 import { gateUntriedNetwork, listUntried } from "./gate-network.ts";
 import { gateNewerTalos } from "./gate-newer-talos.ts";
+import { gateOlderTalos } from "./gate-older-talos.ts";
 import { gateOtherTools } from "./gate-other-tools.ts";
 import { gateUnidentified } from "./gate-plan.ts";
 import { gateSnapshot } from "./gate-snapshots.ts";
@@ -60,6 +61,7 @@ export async function withCommonGates(
   };
   const withSettings = { ...plan, prepared: { ...prepared, ...settings } };
   return replaceFindings(withSettings, [
+    ...gateOlderTalos(plan),
     ...gateOtherTools(plan),
     ...noteOtherBase(spec.otherBase).map((note) => ({ ...note, evidence: [] })),
     ...gateUnidentified(revision.nodes),

@@ -1,7 +1,7 @@
 import type { GateFinding } from "../../../health/gate.ts";
 import { factsIn } from "../../../health/observe-cluster.ts";
 import { parseImageReference } from "../../../talos/images/image-reference.ts";
-import { isNewerMinor, kubernetesRange } from "../../../talos/releases.ts";
+import { isNewerMinor } from "../../../talos/releases.ts";
 import type { ExecutablePlan } from "../planning/executable-plan.ts";
 
 /** Warns about the checks that are skipped because an upgrade involves a Talos version that we have no data for. */
@@ -13,9 +13,7 @@ export function gateNewerTalos({ intent, prepared, rounds = [] }: ExecutablePlan
     return changesKubernetes ? (factsIn(prepared.observation, node.name)?.version ?? []) : [];
   });
 
-  const unchecked = [...new Set([...intermediateVersions, ...finalVersions])].filter(
-    (version) => kubernetesRange(version) === undefined,
-  );
+  const unchecked = [...new Set([...intermediateVersions, ...finalVersions])].filter(isNewerMinor);
   const guessed = intermediateVersions.filter(isNewerMinor);
 
   const base = { code: "version_unchecked", severity: "warning", evidence: [] } as const;

@@ -20,8 +20,10 @@ import {
   type MachineConfig,
   rootDocument,
 } from "../../../talos/tree/machine-config.ts";
+import { checkTargetVersion } from "../../../talos/validation/check-supported.ts";
 import { type Install, identityOf } from "../../steps/send-first-config.ts";
 import { gateFirstConfig } from "../gates/gate-configs.ts";
+import { refuseUnsupported } from "../gates/gate-older-talos.ts";
 import { unplannable } from "../gates/gate-plan.ts";
 import { gateTrustdOfNew } from "../gates/gate-trustd.ts";
 import type { ReadAccess } from "../planning/operation-spec.ts";
@@ -87,6 +89,9 @@ export async function planInstalls(observed: readonly ObservedNode[], source: In
     installs,
     desired: desiredResults,
     findings: [
+      ...[...versions].flatMap(([name, version]) =>
+        checkTargetVersion(name, version).map((note) => refuseUnsupported(name, note)),
+      ),
       ...plans.flatMap((plan) => plan.findings),
       ...gateHostnames(configs, source.observation),
       ...gateFingerprints(installs),

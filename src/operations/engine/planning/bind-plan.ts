@@ -93,6 +93,7 @@ const gatedNotes = [
   "release_changes",
   "secureboot_installer_lost",
   "staged_upgrade",
+  "talos_unsupported",
   "version_downgrade",
 ];
 
