@@ -47,6 +47,8 @@ export interface NodeOptions {
   readonly schematic?: MachineSchematic;
   readonly extensions?: readonly MachineExtension[];
   readonly secureBoot?: boolean;
+  /** Only affects the kernel's command line. Default: the node boots a UKI with systemd-boot. */
+  readonly bootsWithGrub?: boolean;
   /** The system disk. Default: an empty one that the config selects. */
   readonly disk?: Partial<Omit<BlockDevice, "device">>;
   /** Disks in addition to the system disk, `/dev/nvme0n1`. */
@@ -283,6 +285,7 @@ function describe(node: PlacedNode, { factory }: ClusterOptions): MachineDescrip
     schematic: node.schematic,
     extensions: node.extensions ?? [],
     secureBoot: node.secureBoot ?? false,
+    bootsWithGrub: node.bootsWithGrub,
     disk: { ...readDiskSelector(toBytes(config)), ...node.disk },
     userDisks: node.userDisks ?? [],
     factory: factory ?? "https://factory.talos.dev",

@@ -1,5 +1,6 @@
 /** The installer container: checks the host's version and writes the other boot entry. */
 import { type ImageContents, metaTags } from "../state/disk.ts";
+import { chooseKernelArguments } from "../state/kernel-arguments.ts";
 import type { Machine } from "../state/machine.ts";
 import { whyUndecodable } from "../state/validate-config.ts";
 
@@ -56,11 +57,22 @@ function describeWrites({ disk }: Machine, { version }: ImageContents): readonly
   ];
 }
 
-export function writeEntry(machine: Machine, contents: ImageContents, { upgrade }: { upgrade: boolean }): void {
-  const { disk } = machine;
+export function writeEntry(
+  machine: Machine,
+  contents: ImageContents,
+  { upgrade, isLifecycleService }: { upgrade: boolean; isLifecycleService?: boolean },
+): void {
+  const { disk, bootsWithGrub, activeConfig, booted } = machine;
+  const kernelArguments = chooseKernelArguments({
+    bootsWithGrub,
+    config: activeConfig,
+    schematic: contents.schematic,
+    running: booted.kernelArguments,
+    isLifecycleService,
+  });
   // The installer keeps the default entry. After an earlier install in this boot, that isn't the running one.
   const kept = upgrade ? disk.nextEntry : undefined;
-  disk.install(contents, kept);
+  disk.install({ ...contents, kernelArguments }, kept);
   if (kept !== undefined) disk.setMeta(metaTags.upgradeFallback, kept.label);
   machine.changed();
 }

@@ -1,4 +1,5 @@
 /** The resources for a machine's boot, image and services. They also exist in maintenance mode. */
+import { formatCommandLine } from "../state/kernel-arguments.ts";
 import type { Machine } from "../state/machine.ts";
 import type { MachineExtension, MachineSchematic } from "../state/machine-description.ts";
 import { isAtLeast } from "../version-profile.ts";
@@ -13,9 +14,12 @@ export const systemDescribers = {
       status: { ready: machine.ready, unmetConditions: machine.unmet.map(({ name, reason }) => ({ name, reason })) },
     }),
   ],
-  "KernelCmdlines.runtime.talos.dev": ({ platform }: Machine) => [
+  "KernelCmdlines.runtime.talos.dev": ({ platform, booted }: Machine) => [
     describeResource("KernelCmdlines.runtime.talos.dev", "cmdline", {
-      cmdline: `talos.platform=${platform} console=tty0 init_on_alloc=1 slab_nomerge= pti=on`,
+      cmdline: formatCommandLine(
+        `talos.platform=${platform} console=tty0 init_on_alloc=1 slab_nomerge= pti=on`,
+        booted.kernelArguments,
+      ),
     }),
   ],
   "BootedEntries.talos.dev": ({ booted, bootedBy }: Machine) => [
@@ -46,13 +50,13 @@ export const systemDescribers = {
   "Versions.runtime.talos.dev": ({ version }: Machine) => [
     describeResource("Versions.runtime.talos.dev", "version", { name: "Talos", version }),
   ],
-  "SecurityStates.talos.dev": ({ secureBoot, profile }: Machine) => [
+  "SecurityStates.talos.dev": ({ secureBoot, bootsWithGrub, profile }: Machine) => [
     describeResource("SecurityStates.talos.dev", "securitystate", {
       secureBoot,
       ...(secureBoot ? { ukiSigningKeyFingerprint: "2b5f", pcrSigningKeyFingerprint: "9a01" } : {}),
       selinuxState: "permissive",
       fipsState: "disabled",
-      bootedWithUKI: true,
+      ...(bootsWithGrub ? {} : { bootedWithUKI: true }),
       ...(isAtLeast(profile, "1.13") ? { moduleSignatureEnforced: true } : {}),
     }),
   ],

@@ -82,7 +82,7 @@ async function* runInContainer(
   }
   if (machine.faults.has("installer-interrupted"))
     throw new ConnectError("error reading from server: EOF", Code.Unavailable);
-  if (exitCode === 0) writeEntry(machine, contents, options);
+  if (exitCode === 0) writeEntry(machine, contents, { ...options, isLifecycleService: true });
   yield { progress: { response: { case: "exitCode" as const, value: exitCode } } };
 }
 

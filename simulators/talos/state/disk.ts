@@ -8,6 +8,8 @@ export interface ImageContents {
   /** Undefined if the image isn't from a factory. */
   readonly schematic?: MachineSchematic;
   readonly extensions: readonly MachineExtension[];
+  /** The kernel arguments in addition to Talos' defaults. The installer chooses them. */
+  readonly kernelArguments?: readonly string[];
 }
 
 export interface BootEntry extends ImageContents {

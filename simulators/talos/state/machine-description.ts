@@ -47,6 +47,7 @@ export interface MachineDescription {
   readonly schematic: MachineSchematic | undefined;
   readonly extensions: readonly MachineExtension[];
   readonly secureBoot: boolean;
+  readonly bootsWithGrub?: boolean;
   readonly factory: string;
   readonly disk?: Partial<BlockDevice>;
   /** Disks in addition to the system disk. */

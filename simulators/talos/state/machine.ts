@@ -26,6 +26,7 @@ import type { Etcd, EtcdAlarm, EtcdProcess } from "./etcd.ts";
 import { EventLog } from "./event-log.ts";
 import type { ImageSource } from "./image-source.ts";
 import { ImageStore } from "./image-store.ts";
+import { chooseKernelArguments } from "./kernel-arguments.ts";
 import {
   type BlockDevice,
   blockDevices,
@@ -117,6 +118,7 @@ export class Machine {
   readonly address: string;
   readonly uuid: string;
   readonly secureBoot: boolean;
+  readonly bootsWithGrub: boolean;
   readonly factory: string;
   readonly clock: Clock;
   readonly timing: Timing;
@@ -202,13 +204,15 @@ export class Machine {
     this.platform = description.platform;
     this.address = description.address;
     this.secureBoot = description.secureBoot;
+    this.bootsWithGrub = description.bootsWithGrub ?? false;
     this.factory = description.factory;
     this.uuid = uuidOf(description.name);
     this.clock = clock;
     this.timing = surroundings.timing;
     this.#surroundings = surroundings;
     this.etcd = this.cluster.etcd;
-    this.booted = { version, schematic, extensions, label: `Talos-${version}.efi` };
+    const kernelArguments = chooseKernelArguments({ bootsWithGrub: this.bootsWithGrub, config, schematic });
+    this.booted = { version, schematic, extensions, kernelArguments, label: `Talos-${version}.efi` };
     const configured = config !== undefined;
     // A machine in maintenance mode starts from a boot medium, with an empty disk.
     this.medium = configured ? undefined : this.booted;
