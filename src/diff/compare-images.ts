@@ -2,10 +2,7 @@ import type { DesiredState } from "../desired/config/desired-node.ts";
 import type { Note } from "../shared/errors.ts";
 import { isSecureBootInstaller, parseImageReference } from "../talos/images/image-reference.ts";
 import { type InstallImage, readInstallImage } from "../talos/images/read-install-image.ts";
-import { hasFeature } from "../talos/releases.ts";
 import { compareSchematics, runsSchematic } from "../talos/schematic/compare-schematics.ts";
-import { nodeAt } from "../talos/tree/config-node.ts";
-import { rootDocument } from "../talos/tree/machine-config.ts";
 import { checkVersionPath } from "../talos/validation/version-path.ts";
 import { pendingInstall, revertsUpgrade } from "./install-record.ts";
 import type { LiveNode } from "./live-nodes.ts";
@@ -67,7 +64,6 @@ export function checkImageChange(
   current: Pick<LiveNode, "version" | "secureBoot" | "schematicId" | "install">,
   { isOffline = false } = {},
 ): readonly Note[] {
-  const { config } = desired;
   const image = desiredImage(desired);
   const notes: Note[] = [];
   if (current.secureBoot && image !== undefined && isSecureBootInstaller(image.reference) === false) {
@@ -82,21 +78,5 @@ export function checkImageChange(
     const isRevert = revertsUpgrade(current, image.tag);
     notes.push(...checkVersionPath(current.version, image.tag, { isOffline, isRevert }));
   }
-
-  const kernelArgs = config && nodeAt(rootDocument(config)?.root, "machine.install.extraKernelArgs");
-  const usesInstallApi =
-    image !== undefined && image.tag !== current.version && hasFeature(current.version, "install-api");
-  if (usesInstallApi && kernelArgs?.kind === "list" && kernelArgs.items.length > 0) notes.push(kernelArgsIgnored);
   return notes;
 }
-
-/**
- * The warning for upgrades through LifecycleService.Upgrade, which doesn't pass these arguments to the installer.
- * See Talos v1.13.9, internal/app/lifecycle/lifecycle.go.
- */
-const kernelArgsIgnored: Note = {
-  code: "kernel_args_ignored",
-  severity: "warning",
-  message: "The upgrade doesn't keep machine.install.extraKernelArgs",
-  hint: "Put the arguments in the schematic instead.",
-};

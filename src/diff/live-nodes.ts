@@ -9,6 +9,14 @@ export interface LiveExtension {
   readonly version: string;
 }
 
+/** How a node's kernel was started. */
+export interface KernelFacts {
+  /** False if the node boots with GRUB, or doesn't say how it boots. */
+  readonly bootsUki: boolean;
+  /** The running command line, which can contain secrets. Undefined before Talos 1.11. */
+  readonly commandLine?: string;
+}
+
 export interface LiveNode extends BootFacts {
   readonly hostname: string;
   /** Booted Talos version, `v1.13.8`. */
@@ -27,6 +35,7 @@ export interface LiveNode extends BootFacts {
   readonly schematic?: string;
   readonly extensions: readonly LiveExtension[];
   readonly secureBoot: boolean;
+  readonly kernel?: KernelFacts;
   /** The addresses that etcd advertises under the active config. Undefined on a worker. */
   readonly etcdAddresses?: readonly string[];
   /** Unix seconds; a changed value means that the node rebooted. */

@@ -114,6 +114,8 @@ export interface NodeTarget extends SchematicFacts {
   readonly version?: string;
   /** Installer image. */
   readonly image?: string;
+  /** The command chose the version or image, instead of the repository. */
+  readonly isFromCommand?: true;
 }
 
 /** Flags that turn a gate's error into a warning. */

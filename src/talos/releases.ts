@@ -138,8 +138,8 @@ const table = [
          * See Talos v1.12.0, internal/app/apid/main.go.
          */
         "always-checks-roles",
-        /** A generated config lets GRUB use the kernel arguments of the image. */
-        "generates-uki-cmdline",
+        /** `grubUseUKICmdline` lets GRUB use the kernel arguments of the image. A generated config enables it. */
+        "uki-cmdline",
         /** A generated config lacks `rbac`, `stableHostname`, `disablePodSecurityPolicy` and the endpoint's SAN. */
         "generates-fewer-defaults",
         /** The `maxSize` of a volume can be a percentage. A patch that omits it no longer clears it. */

@@ -188,6 +188,7 @@ const upgrades: readonly { changes: string[]; live?: Partial<CurrentNode>; image
   { changes: [], image: "own/talos-amd64:v1.13.8" },
   { changes: [], live: { schematic: "customization: {}" } },
   { changes: ["how Talos starts"], schematic: "customization: {extraKernelArgs: [talos.halt_if_installed=1]}" },
+  { changes: ["kernel arguments"], live: { config: parse(root("machine.install.extraKernelArgs", "[quiet]")) } },
   { changes: ["custom installer"], live: { config: ownInstaller } },
   { changes: [], live: { config: ownInstaller }, image: "own/talos:v1.13.8-2" },
   { changes: [], live: { config: ownInstaller, schematicId: "a".repeat(64) } },

@@ -3,8 +3,10 @@
 import type { Node } from "../../desired/cluster/cluster.ts";
 import type { DesiredNode, DesiredState } from "../../desired/config/desired-node.ts";
 import type { Note } from "../../shared/errors.ts";
+import { findField } from "../../talos/fields/find-field.ts";
 import { parseImageReference } from "../../talos/images/image-reference.ts";
 import { imagePlace } from "../../talos/images/kubernetes-images.ts";
+import { atLeast } from "../../talos/images/talos-version.ts";
 import type { SchematicFacts } from "../../talos/schematic/create-schematic-lookup.ts";
 import { tryParseSchematic } from "../../talos/schematic/parse-schematic.ts";
 import type { MachineConfig } from "../../talos/tree/machine-config.ts";
@@ -20,6 +22,7 @@ import { type ImagePair, imageRules, installerRules, unreadableConfigRule } from
 import { keyRules } from "./key-rules.ts";
 import { machineRules } from "./machine-rules.ts";
 import { findReleaseNotes } from "./release-notes.ts";
+import { valuesAt } from "./watched-value.ts";
 
 const configRules = [...keyRules, ...clusterRules, ...formRules, ...machineRules, ...installerRules];
 
@@ -32,7 +35,7 @@ export interface CurrentNode extends Omit<ImagePair["live"], "schematic">, Pick<
 }
 
 export interface NodeConfigChange
-  extends Pick<ImagePair, "architectures" | "factory">,
+  extends Pick<ImagePair, "architectures" | "factory" | "isImageFromCommand" | "earlyConfig">,
     Pick<SchematicFacts, "schematicProblem">,
     Pick<DesiredNode, "keys" | "trusted"> {
   /** The new config, or undefined if the config doesn't change. */
@@ -96,9 +99,23 @@ export function findDesiredDangers(
     schematic: describesImage ? schematic?.text : fromFactory?.schematic,
     schematicProblem: fromFactory?.schematicProblem,
     bootConfig: config ?? current.config,
+    earlyConfig: config && { config, appliedOn: firstVersionFor(config, current.version) },
     keys,
     trusted,
   });
+}
+
+/**
+ * Estimates the Talos version on which a sync applies the installer's settings: the first that has all of the config's
+ * documents and `grubUseUKICmdline`. The plan of a sync uses its actual rounds instead.
+ */
+function firstVersionFor(config: MachineConfig, running: string): string {
+  const fields = [
+    ...config.documents.map(({ id }) => findField(id.kind)),
+    ...valuesAt(config, "machine.install.grubUseUKICmdline").map(({ field }) => field),
+  ];
+  const versions = fields.flatMap((field) => field?.since ?? []);
+  return versions.reduce((newest, version) => (atLeast(newest, version) ? newest : version), running);
 }
 
 /** Finds the access that a new node grants in addition to what `peer`, an existing node, already grants. */
@@ -160,6 +177,8 @@ function pairImages(node: Node, current: CurrentNode, change: NodeConfigChange):
     image,
     architectures: change.architectures,
     factory: change.factory,
+    isImageFromCommand: change.isImageFromCommand,
+    earlyConfig: change.earlyConfig,
     schematic,
     isUnreadable: !isSameSchematic && schematic === undefined && shouldBeReadable,
     unpinned: places.filter((place) => place.node === undefined).map(({ title }) => title),

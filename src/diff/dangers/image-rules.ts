@@ -8,9 +8,10 @@ import { releaseOf } from "../../talos/images/talos-version.ts";
 import { defaultKubernetes, describeDefaultKubernetes } from "../../talos/releases.ts";
 import type { Schematic } from "../../talos/schematic/parse-schematic.ts";
 import type { MachineConfig } from "../../talos/tree/machine-config.ts";
-import type { LiveExtension } from "../live-nodes.ts";
+import type { KernelFacts, LiveExtension } from "../live-nodes.ts";
 import { added, type ConfigRule, lost } from "./config-rule.ts";
 import type { DangerRule } from "./danger.ts";
+import { findLostArguments } from "./find-lost-arguments.ts";
 import { findRaisedBondMtu, findRaisedMtus } from "./find-raised-mtus.ts";
 import { splitKernelArguments } from "./split-kernel-arguments.ts";
 import { valuesAt, type WatchedValue } from "./watched-value.ts";
@@ -24,9 +25,15 @@ export interface ImagePair {
     readonly schematicId?: string;
     readonly schematic: Schematic | undefined;
     readonly extensions?: readonly LiveExtension[];
+    /** Undefined in an offline diff, which assumes GRUB if the config has kernel arguments. */
+    readonly kernel?: KernelFacts;
     readonly config: MachineConfig;
   };
   readonly image: ImageReference;
+  /** The command names the image, so no diff shows how its schematic differs. */
+  readonly isImageFromCommand?: boolean;
+  /** The new config, if it is applied before an install, and the Talos version that the node runs at that time. */
+  readonly earlyConfig?: { readonly config: MachineConfig; readonly appliedOn: string };
   readonly schematic: Schematic | undefined;
   /** The image has a new schematic that can't be parsed, or that the factory didn't return. */
   readonly isUnreadable: boolean;
@@ -83,6 +90,13 @@ export const installerRules: readonly (ConfigRule & ImageRule)[] = [
 ];
 
 export const imageRules: readonly ImageRule[] = [
+  {
+    consent: "boot",
+    change: "The new Talos would boot without some of its kernel arguments",
+    reason:
+      "Put all extra arguments in the schematic. If the node boots with GRUB, also replace `machine.install.extraKernelArgs` with `machine.install.grubUseUKICmdline: true`, and apply that config before the upgrade. Before Talos 1.12, GRUB needs the arguments in `machine.install.extraKernelArgs` instead. `talosctl read /proc/cmdline` shows the running arguments.",
+    findInUpgrade: findLostArguments,
+  },
   {
     consent: "hardware",
     change: "The installer is for another platform",

@@ -15,7 +15,7 @@ import { factsOf, type StepContext } from "../execution/node-task.ts";
 import { apiSeconds, retry, withTimeout } from "../execution/poll.ts";
 import type { PowerControl } from "../ports/node-control.ts";
 
-export interface UpgradeTarget extends NodeTarget, Pick<InstallRecord, "isFromCommand"> {
+export interface UpgradeTarget extends NodeTarget {
   readonly version: string;
   readonly image: string;
 }

@@ -101,7 +101,7 @@ function rootFieldsForm(input: GeneratorInput, has: Contract): readonly MapData[
       disk: input.installDisk,
       image: input.installImage,
       wipe: false,
-      grubUseUKICmdline: has("generates-uki-cmdline") ? true : undefined,
+      grubUseUKICmdline: has("uki-cmdline") ? true : undefined,
     },
     features: {
       ...(!has("generates-fewer-defaults") && { rbac: true, stableHostname: true, apidCheckExtKeyUsage: true }),

@@ -4,7 +4,9 @@ import type { Fault } from "../../../simulators/talos/server/faults.ts";
 import type { SimulatedCluster } from "../../../simulators/talos/start-simulated-cluster.ts";
 import type { TalosConnection } from "../../../src/adapters/talos/connect-talos.ts";
 import { connectNodes, limitsFor, nodeOf } from "../../support/connect-nodes.ts";
-import { startCluster } from "../../support/start-cluster.ts";
+import { installerImage, pullImage, runInstaller, twoExtensions } from "../../support/installer-image.ts";
+import { startCluster, startFreeCluster } from "../../support/start-cluster.ts";
+import { openTalosApi } from "../../support/talos-api.ts";
 
 const signal = new AbortController().signal;
 
@@ -41,11 +43,37 @@ test.each(["v1.11.6", "v1.12.11", "v1.13.9", "v1.14.0"])("read() understands a n
       schematic: schematic.text,
       extensions: [{ name: "iscsi-tools", version: "v0.2.0" }],
       secureBoot: true,
+      kernel: { bootsUki: true, commandLine: expect.stringContaining("talos.platform=nocloud") },
       arch: "amd64",
       bootTime: expect.any(Number),
     },
   });
   expect(cluster.node("talos-w01").calls.every(({ forwarded }) => forwarded)).toBe(true);
+});
+
+test.each([
+  { version: "v1.12.11", isKept: true },
+  { version: "v1.13.8", isKept: false },
+] as const)("read() shows what GRUB boots after an upgrade from $version", async ({ version, isKept }) => {
+  const withArguments = config.replace("cluster:", "  install: { disk: /dev/sda, extraKernelArgs: [quiet] }\ncluster:");
+  const cluster = await startFreeCluster({
+    nodes: [{ name: "talos-w01", role: "worker", version, config: withArguments, bootsWithGrub: true }],
+    images: { schematics: [twoExtensions] },
+  });
+  const node = cluster.node("talos-w01");
+  const api = openTalosApi(cluster);
+  const image = installerImage("v1.13.9");
+  const upgrades = {
+    "v1.12.11": () => api.machine.upgrade({ image }),
+    "v1.13.8": async () => runInstaller(api, await pullImage(api, image)).then(() => node.reboot()),
+  };
+
+  await upgrades[version]();
+  await node.until(({ isUp, version }) => isUp && version === "v1.13.9");
+
+  const commandLine = expect.stringMatching(isKept ? / quiet$/ : /pti=on$/);
+  const reading = await read(await connectNodes(cluster), cluster, "talos-w01");
+  expect(reading).toMatchObject({ live: { kernel: { bootsUki: false, commandLine } } });
 });
 
 test("read() finds a node again as soon as it is back", async () => {

@@ -435,6 +435,7 @@ function readLive(world: World, node: Node, process: Process): Awaited<ReturnTyp
       etcdAddresses: one.node.role === "controlplane" ? [one.node.address] : undefined,
       ...describeSchematic(world, one),
       secureBoot: false,
+      kernel: world.kernel,
       bootTime: one.bootTime,
       bootId: String(one.bootTime),
       install: one.install,

@@ -8,6 +8,7 @@ import { inlineManifests } from "../../../simulators/kubernetes/inline-manifests
 import { partitionsOf } from "../../../simulators/talos/state/partitions.ts";
 import type { Node } from "../../../src/desired/cluster/cluster.ts";
 import type { InstallRecord } from "../../../src/diff/install-record.ts";
+import type { KernelFacts } from "../../../src/diff/live-nodes.ts";
 import type {
   CordonMark,
   DisruptionBudget,
@@ -148,6 +149,8 @@ export interface WorldOptions {
   readonly nodes?: readonly { readonly name: string; readonly role: Role; readonly zone?: string }[];
   readonly version?: string;
   readonly schematicId?: string;
+  /** What every node reports, also after an install. Default: it boots a UKI. */
+  readonly kernel?: KernelFacts;
   readonly config?: string;
   readonly faults?: Readonly<Record<string, Fault>>;
   /** Name of the etcd leader. Default: the first control plane node. */
@@ -199,6 +202,7 @@ cluster:
 
 export class World {
   readonly time: VirtualTime;
+  readonly kernel: KernelFacts;
   readonly nodes: readonly WorldNode[];
   /** The safety rules that an operation broke. */
   readonly violations: { readonly rule: WorldRule; readonly message: string }[] = [];
@@ -288,6 +292,7 @@ export class World {
 
   constructor(options: WorldOptions = {}) {
     this.time = options.time ?? new VirtualTime();
+    this.kernel = options.kernel ?? { bootsUki: true };
     const runs = { version: options.version ?? "v1.13.8", schematicId: options.schematicId ?? "a".repeat(64) };
     const nodes: WorldOptions["nodes"] = options.nodes ?? threeAndOne;
     this.nodes = nodes.map(({ name, role, zone }, index) => ({

@@ -35,7 +35,14 @@ export const bootTimeCall: ApiCall<number> = {
 export const securityCall = resourceCall(
   "read the security state",
   { namespace: "runtime", type: "SecurityStates.talos.dev", id: "securitystate" },
-  z.object({ secureBoot: z.optional(z.boolean()) }),
+  z.object({ secureBoot: z.optional(z.boolean()), bootedWithUKI: z.optional(z.boolean()) }),
+);
+
+/** The resource was added in Talos v1.11.0, pkg/machinery/resources/runtime/kernel_cmdline.go. */
+export const commandLineCall = resourceCall(
+  "read the kernel's command line",
+  { namespace: "runtime", type: "KernelCmdlines.runtime.talos.dev", id: "cmdline" },
+  z.object({ cmdline: z.string() }),
 );
 
 export const etcdSpecCall = resourceCall(

@@ -7,6 +7,7 @@ import type { LiveNode, LiveReading } from "../../../diff/live-nodes.ts";
 import { MachineConfigSpecSchema } from "../proto/resource/config/config_pb.ts";
 import {
   bootTimeCall,
+  commandLineCall,
   describeImage,
   etcdSpecCall,
   extensionsCall,
@@ -28,7 +29,7 @@ export async function readLiveNode(node: Node, options: Omit<QueryOptions, "need
 }
 
 async function readAll({ role }: Node, callApi: CallTalosApi): Promise<LiveNode> {
-  const [system, hostname, config, persistentConfig, extensions, security, bootTime, etcd, { install, ...boot }] =
+  const [system, hostname, config, persistentConfig, extensions, security, kernel, bootTime, etcd, bootFacts] =
     await Promise.all([
       callApi(versionCall),
       callApi(hostnameCall),
@@ -36,11 +37,15 @@ async function readAll({ role }: Node, callApi: CallTalosApi): Promise<LiveNode>
       ifPresent(callApi(configCall("persistent"))),
       ifPresent(callApi(extensionsCall)),
       ifPresent(callApi(securityCall)),
+      ifPresent(callApi(commandLineCall)),
       ifPresent(callApi(bootTimeCall)),
       role === "controlplane" ? ifPresent(callApi(etcdSpecCall)) : undefined,
       readBoot(callApi),
     ]);
 
+  const { install, ...boot } = bootFacts;
+  // Talos 1.9 only boots a UKI with Secure Boot, and doesn't report it. See Talos v1.10.0, hack/release.toml.
+  const bootsUki = Boolean(security?.bootedWithUKI || security?.secureBoot);
   const hasStagedConfig = persistentConfig !== undefined && Buffer.compare(config, persistentConfig) !== 0;
   const live = {
     hostname,
@@ -50,6 +55,7 @@ async function readAll({ role }: Node, callApi: CallTalosApi): Promise<LiveNode>
     ...boot,
     ...describeImage(extensions ?? []),
     secureBoot: security?.secureBoot ?? false,
+    kernel: { bootsUki, commandLine: kernel?.cmdline || undefined },
     bootTime,
     etcdAddresses: etcd?.advertisedAddresses ?? undefined,
   };

@@ -133,8 +133,11 @@ async function readRisks(
   const { config: active } = parseLiveConfig(node, reading.live);
   const bootConfig = newConfig && bootsWithDesired(node.name, plan) ? newConfig : active;
   const architectures = target?.image === undefined ? undefined : await architecturesOf(target.image);
-  const { image, schematic, schematicProblem } = target ?? {};
-  const change = { config: newConfig, image, schematic, schematicProblem, bootConfig, architectures };
+  const { image, schematic, schematicProblem, isFromCommand } = target ?? {};
+  const appliedOn = findVersionAtConfigRound(node.name, reading.live.version, plan);
+  const earlyConfig = newConfig && appliedOn !== undefined ? { config: newConfig, appliedOn } : undefined;
+  const install = { image, schematic, schematicProblem, architectures, isImageFromCommand: isFromCommand };
+  const change = { ...install, config: newConfig, bootConfig, earlyConfig };
   const context = { keys: desired?.keys, trusted: desired?.trusted, factory: new URL(revision.cluster.factory).host };
   const { dangers, ...others } = findDangers(node, { ...reading.live, config: active }, { ...change, ...context });
   return {
@@ -167,6 +170,20 @@ function bootsWithDesired(name: string, { rounds = [] }: ExecutablePlan): boolea
 
   // A `nodes` round changes both Talos and the config, unless the config follows in a round of its own.
   return kinds[kinds.indexOf(first) + 1] !== "config";
+}
+
+/**
+ * Returns the Talos version on which a sync applies the node's config, unless that happens with the last install or
+ * after it. An installer only reads the active config, and not one that is staged for its reboot.
+ */
+function findVersionAtConfigRound(name: string, running: string, { rounds = [] }: ExecutablePlan): string | undefined {
+  let version = running;
+  for (const round of rounds.filter(({ nodes }) => nodes.includes(name))) {
+    if (round.kind === "config") return version;
+    if (round.kind === "talos") version = round.version;
+    if (round.kind === "nodes" && !round.isRevert) return undefined;
+  }
+  return undefined;
 }
 
 /**
