@@ -4,6 +4,7 @@ import type { Node } from "../desired/cluster/cluster.ts";
 import type { DesiredState } from "../desired/config/desired-node.ts";
 import type { Note } from "../shared/errors.ts";
 import { defaultKubernetes } from "../talos/releases.ts";
+import { haveOtherKernelArguments } from "../talos/schematic/compare-schematics.ts";
 import type { SchematicFacts } from "../talos/schematic/create-schematic-lookup.ts";
 import { nodeAt } from "../talos/tree/config-node.ts";
 import { type MachineConfig, parseSimilarConfig, rootDocument } from "../talos/tree/machine-config.ts";
@@ -19,7 +20,7 @@ import { describeInactive } from "./describe-inactive.ts";
 import { explainReboot, forecastReboot } from "./forecast-reboot.ts";
 import { describePending, pendingInstall } from "./install-record.ts";
 import type { LiveNode } from "./live-nodes.ts";
-import type { NodeDiff } from "./node-diff.ts";
+import type { ImageComparison, NodeDiff } from "./node-diff.ts";
 import { noteUnknownChanges } from "./unknown-changes.ts";
 
 /**
@@ -51,6 +52,7 @@ export function compareNode(
 
   // Don't suggest `--allow` for an invalid config, because no consent would allow it.
   const isInvalid = desired.notes.some(({ severity }) => severity === "error");
+  const planned = installsOtherArguments(desired, live, image) ? (["schematic", "upgrade"] as const) : [];
   const isChanging = differs.config || differs.image || versionNotes.length > 0;
   const common = {
     node: desired.node,
@@ -69,7 +71,7 @@ export function compareNode(
       ...checkImageChange(desired, live),
       ...versionNotes,
       ...explainReboot(documents, live.version),
-      ...describeInactive(documents, { role: desired.node.role, version: live.version }),
+      ...describeInactive(documents, { role: desired.node.role, version: live.version, planned }),
       ...pendingNote(live),
       ...stagedNote(liveConfig),
     ],
@@ -89,6 +91,12 @@ export function compareNode(
 /** Checks whether a node without a config in Git wants a Kubernetes version other than Talos' default. */
 function leavesDefault({ config }: DesiredState, { desired }: KubernetesChange, { version }: LiveNode): boolean {
   return config === undefined && desired !== `v${defaultKubernetes(version)}`;
+}
+
+/** Checks whether the node gets a schematic with other kernel arguments, as when they have moved there. */
+function installsOtherArguments({ schematic }: DesiredState, live: LiveNode, image: ImageComparison): boolean {
+  if (schematic === undefined || live.schematic === undefined) return false;
+  return schematic.id === image.desiredSchematic && haveOtherKernelArguments(live.schematic, schematic.text);
 }
 
 /** Warns that the commands will refuse to change the node. */

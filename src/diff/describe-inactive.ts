@@ -22,13 +22,15 @@ export interface InactiveOptions {
   readonly isOffline?: boolean;
 }
 
+const grubAdvice = "GRUB only uses a schematic's kernel arguments with `machine.install.grubUseUKICmdline: true`.";
+
 /** Only these events get a note. `reboot` is missing, because `forecastReboot` makes it a part of the plan. */
 const hints: ReadonlyMap<Trigger, string> = new Map([
   ["restart", "Run `reboot <nodes>`. Until then, running services and mounted volumes can keep the old value."],
   ["dns-restart", `Run \`${restartCoreDns}\` afterwards. CoreDNS keeps its old upstream until it restarts.`],
   ["manifests", "Run `upgrade-k8s` afterwards. Talos doesn't change or delete existing Kubernetes objects."],
   ["upgrade", "Upgrade Talos. Only the installer reads this setting."],
-  ["schematic", "Put it in the schematic instead. `sync` then installs the new image."],
+  ["schematic", `Put it in the schematic instead. ${grubAdvice} \`sync\` then installs the new image.`],
   ["first-install", "Reinstall Talos if you need the change now. An installed node ignores this setting."],
   [
     "new-volume",
@@ -39,7 +41,7 @@ const hints: ReadonlyMap<Trigger, string> = new Map([
 const offlineHints: ReadonlyMap<Trigger, string> = new Map([
   ["restart", "Until the node reboots, running services and mounted volumes can keep the old value."],
   ["manifests", "Talos doesn't change or delete existing Kubernetes objects. `talosctl upgrade-k8s` updates them."],
-  ["schematic", "Put it in the schematic instead, and upgrade to the new image."],
+  ["schematic", `Put it in the schematic instead, and upgrade to the new image. ${grubAdvice}`],
 ]);
 
 /** Returns one note for each event that some change is waiting for, except for the `planned` events. */

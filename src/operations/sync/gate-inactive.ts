@@ -2,6 +2,7 @@
 import { describeInactive, type InactiveNote, joinInactive } from "../../diff/describe-inactive.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import type { Trigger } from "../../talos/changes/delay-rules.ts";
+import { haveOtherKernelArguments } from "../../talos/schematic/compare-schematics.ts";
 import type { Forecast } from "./forecast-tasks.ts";
 
 /**
@@ -27,8 +28,15 @@ function inactiveAfter(apply: Forecast, later: readonly Forecast[]): readonly In
   const planned: Trigger[] = [];
   if ([apply, ...later].some(({ task }) => task?.intent.disrupts)) planned.push("restart", "dns-restart");
   if (later.some(({ task }) => task?.intent.target !== undefined)) planned.push("upgrade");
+  if ([apply, ...later].some(installsOtherArguments)) planned.push("schematic");
   if (later.some(({ round }) => round.kind === "kubernetes")) planned.push("manifests");
 
   const { documents, desired, facts } = apply.drift;
   return describeInactive(documents, { role: desired.node.role, version: facts.version, planned });
+}
+
+/** Checks whether a round installs a schematic with other kernel arguments, as when they have moved there. */
+function installsOtherArguments({ drift: { facts }, task }: Forecast): boolean {
+  const desired = task?.intent.target?.schematic;
+  return facts.schematic !== undefined && desired !== undefined && haveOtherKernelArguments(facts.schematic, desired);
 }

@@ -152,7 +152,8 @@ describe("an install that keeps the kernel arguments", () => {
   });
 
   test("completes the move that the hint describes", async () => {
-    const { operate, world } = await start({ live: inConfig, desired: moved });
+    const { prepare, operate, world } = await start({ live: inConfig, desired: moved });
+    expect((await prepare("sync w1")).findings.map(({ code }) => code)).not.toContain("change_not_active");
 
     expect((await operate("sync w1"))?.progress.state).toBe("succeeded");
     expect(world.at("w1").runs.schematicId).toBe(idOf(moved));
