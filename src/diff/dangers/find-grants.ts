@@ -6,7 +6,7 @@ import type { Origin } from "../../talos/tree/config-node.ts";
 import { accessRules, imageAccessRules, installerHostRule } from "./access-rules.ts";
 import type { ConfigPair } from "./config-rule.ts";
 import type { DangerRule } from "./danger.ts";
-import type { ImagePair } from "./image-rules.ts";
+import type { ImagePair } from "./image-pair.ts";
 import { secretRules } from "./secret-rules.ts";
 
 /** All rules for grants, starting with the rules that need consent. */

@@ -20,7 +20,7 @@ import { atLeast, parseTalosVersion } from "../../talos/images/talos-version.ts"
 import { hasFeature, isNewerMinor, lastKnownPatch } from "../../talos/releases.ts";
 import { findUnattendedInstall, type MachineConfig, rootDocument } from "../../talos/tree/machine-config.ts";
 import type { KernelFacts } from "../live-nodes.ts";
-import type { ImagePair } from "./image-rules.ts";
+import type { ImagePair } from "./image-pair.ts";
 import { splitKernelArguments } from "./split-kernel-arguments.ts";
 import { valuesAt } from "./watched-value.ts";
 

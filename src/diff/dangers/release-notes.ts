@@ -13,7 +13,7 @@ import { extensionName } from "../../talos/schematic/compare-schematics.ts";
 import { itemsAt, nodeAt, scalarsOf } from "../../talos/tree/config-node.ts";
 import type { MachineConfig } from "../../talos/tree/machine-config.ts";
 import { kubeletFlag, kubeletSetting } from "./config-rule.ts";
-import type { ImagePair } from "./image-rules.ts";
+import type { ImagePair } from "./image-pair.ts";
 import { valuesAt } from "./watched-value.ts";
 
 /** The code of these notes and their findings. */
