@@ -178,7 +178,7 @@ function bootsWithDesired(name: string, { rounds = [] }: ExecutablePlan): boolea
  */
 function findVersionAtConfigRound(name: string, running: string, { rounds = [] }: ExecutablePlan): string | undefined {
   let version = running;
-  for (const round of rounds.filter(({ nodes }) => nodes.includes(name))) {
+  for (const round of rounds.filter(({ nodes, isNetwork }) => nodes.includes(name) && !isNetwork)) {
     if (round.kind === "config") return version;
     if (round.kind === "talos") version = round.version;
     if (round.kind === "nodes" && !round.isRevert) return undefined;
