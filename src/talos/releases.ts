@@ -208,6 +208,8 @@ const table = [
         "kubernetes-documents",
         /** Documents replace `machine.files` and `machine.baseRuntimeSpecOverrides`, which are deprecated. */
         "file-documents",
+        /** CRI customizations may use TOML 1.1. See go-toml's version in go.mod. */
+        "reads-toml-1.1",
         /** Applying a config never reboots the node, and a dry run doesn't say whether a reboot is needed. */
         "applies-without-reboot",
         /**

@@ -10,7 +10,7 @@ import { type Feature, firstWith, knownOnlyUpTo } from "../releases.ts";
 import type { ScalarNode } from "../tree/config-node.ts";
 import { SubtreeCache } from "../tree/subtree-cache.ts";
 import type { ConfigValue } from "./config-value.ts";
-import type { RefusalCode } from "./finding.ts";
+import { controllerCode, type RefusalCode } from "./finding.ts";
 import { alternatives, formats } from "./formats.ts";
 
 /**
@@ -38,6 +38,7 @@ const validMaps = new SubtreeCache<void>();
 
 function checkUncached(value: ConfigValue, isActive: boolean): void {
   const { field, node } = value;
+  if (node === undefined && isListItem(value)) reportEmptyItem(value);
   if (field === undefined || node === undefined || field.kind === "any") return;
 
   const shape = shapeOf(field, value);
@@ -52,6 +53,17 @@ function checkUncached(value: ConfigValue, isActive: boolean): void {
   }
 
   if (field.kind === "string-or-list" && shape === "list") requireFeature(value, "argument-lists", "as a list");
+}
+
+/**
+ * Reports a lone dash in a list of Talos' own schema. Free-form YAML, such as a static pod, isn't checked.
+ *
+ * `talosctl validate` accepts most empty items. Go drops them from a list of values, and keeps a nil in a list of
+ * pointers, which the code that reads the list dereferences.
+ * See Talos v1.13.9, pkg/machinery/config/types/v1alpha1/v1alpha1_provider.go (such as `Files`).
+ */
+function reportEmptyItem(item: ConfigValue): void {
+  item.error(controllerCode, "is an empty list item", "Fill it in, or remove its dash.");
 }
 
 /** The name and hint for each kind of YAML node, for use in messages. */

@@ -54,8 +54,7 @@ const machineRules = each(
   each("nodeAnnotations", checkAnnotations),
   each("nodeTaints", checkTaints),
   each("systemDiskEncryption.*", checkEncryption),
-  each("disks registries.config registries.mirrors network.interfaces", forbidNullItems),
-  each("network.interfaces.*.routes network.interfaces.*.vlans disks.*.partitions", forbidNullItems),
+  each("registries.config registries.mirrors", forbidEmptyEntries),
   each("disks.*.partitions", checkPartitions, each("*.size", notNegative)),
   each("logging.destinations.*.endpoint", urlScheme("tcp", "udp"), urlWithHost),
   each("network.interfaces", checkInterfaces),
@@ -80,7 +79,7 @@ const clusterRules = each(
   each("externalCloudProvider", needs("manifests", "enabled")),
   each("etcd", atMostOne("subnet", "advertisedSubnets")),
   unique("inlineManifests.*.name"),
-  each("apiServer", checkAuthorization, each("authorizationConfig", forbidNullItems)),
+  each("apiServer", checkAuthorization),
   each("apiServer controllerManager scheduler", checkResources),
 );
 
@@ -119,7 +118,7 @@ function checkMachineType(machine: ConfigValue): void {
   if (type.is("", "join")) type.warn("machine_type_implied", "is read as worker", "Set it to worker or controlplane.");
 }
 
-function forbidNullItems({ children }: ConfigValue): void {
+function forbidEmptyEntries({ children }: ConfigValue): void {
   for (const item of children) if (!item.node) item.error("value_missing", "is empty", "Fill it in or remove it.");
 }
 

@@ -13,7 +13,9 @@ import { hasPlaceholder } from "../tree/placeholder.ts";
 import { checkAcrossDocuments, checkRootConflicts } from "./check-across-documents.ts";
 import { checkComponents } from "./check-components.ts";
 import { checkFields, reportUnknown, requireVersion } from "./check-fields.ts";
+import { checkFiles } from "./check-files.ts";
 import { checkOptions } from "./check-options.ts";
+import { checkQuotes } from "./check-quotes.ts";
 import { checkStartup } from "./check-startup.ts";
 import { ConfigValue, type Format, type Validation } from "./config-value.ts";
 import { formats, matching } from "./formats.ts";
@@ -59,10 +61,11 @@ export async function validateConfig(config: MachineConfig, context: ValidationC
   for (const document of documents) {
     checkDocument(document);
     checkValues(document);
+    checkQuotes(document);
     if (context.role !== undefined) checkRole(document, context.role);
     if (root) checkRootConflicts(root, document);
   }
-  for (const file of root?.all("machine.files.*") ?? []) checkFile(file);
+  checkFiles(documents);
   checkAcrossDocuments(documents);
   checkComponents(documents);
   checkStartup(documents);
@@ -147,35 +150,6 @@ function checkRole(document: ConfigValue, role: Role): void {
   const message = `machine.type is ${type.text}, but the node's role in the settings is ${role}`;
   const hint = "Fix one of them.";
   document.validation.notes.push({ code: "role_mismatch", severity: "error", message, hint, location: type.origin });
-}
-
-/** The paths that `op: create` accepts: anything in /var, a static pod's manifest, and the CRI customization. */
-const creatablePath = /^(\/*var\/.+|\/etc\/kubernetes\/manifests\/[^/]+|\/etc\/cri\/conf\.d\/20-customization\.part)$/;
-
-/**
- * Reports a `machine.files` entry that Talos accepts, but that fails every boot. `--allow` can't override this error.
- * See Talos v1.13.9, internal/app/machined/pkg/runtime/v1alpha1/v1alpha1_sequencer_tasks.go (`WriteUserFiles`).
- */
-function checkFile(file: ConfigValue): void {
-  const [op, path] = [file.at("op"), file.at("path")];
-  if (op.isSecret || file.node?.kind !== "map") return;
-
-  const refuse = (written: ConfigValue, problem: string, hint: string) => {
-    const message = `${written.name} ${problem}, so the node's next boot would fail`;
-    file.validation.notes.push({
-      code: "file_breaks_boot",
-      severity: "error",
-      message,
-      hint,
-      location: written.origin,
-    });
-  };
-
-  if (!["create", "append", "overwrite"].includes(op.text)) {
-    refuse(op, "isn't a known operation", "Use create, append or overwrite.");
-  } else if (op.text === "create" && !path.isSecret && !creatablePath.test(path.text)) {
-    refuse(path, "creates a file outside /var", "Move it to /var. For a file that Talos ships, use `op: overwrite`.");
-  }
 }
 
 function checkInstallImage(config: MachineConfig): readonly Note[] {

@@ -43,7 +43,7 @@ machine:
         routes: [{network: 0.0.0.0/0, gateway: 192.168.5.1}]
         vip: {ip: 192.168.5.200}
   install: {disk: /dev/nvme0n1, image: "factory.talos.dev/metal-installer/${schematic}:${version}", wipe: false}
-  files: [{path: /etc/cri/conf.d/20-customization.part, op: create, permissions: 0o666, content: "a\\nb"}]
+  files: [{path: /etc/cri/conf.d/20-customization.part, op: create, permissions: 0o666, content: "[a]\\nb = 1"}]
   sysctls: {vm.nr_hugepages: 1024}
   time: {bootTimeout: 2m}
   env: {GRPC_GO: 1, SECRET: ~}

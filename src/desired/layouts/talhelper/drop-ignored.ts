@@ -58,6 +58,8 @@ export function dropIgnored(node: ConfigNode, remarks: Remarks, field: Field = t
   return mapChildren(node, (child, key) => {
     const childSchema = childField(field, key);
     const place = { origin: startPositionOf(child) };
+    if (isNull(child) && typeof key === "number")
+      remarks.addError(refusal(place, "A list item is empty", "Fill it in, or remove its dash."));
     if (isNull(child)) return undefined;
     if (childSchema !== undefined) return dropIgnored(child, remarks, childSchema);
 
