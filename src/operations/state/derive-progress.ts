@@ -77,7 +77,8 @@ export function nodeStateOf(
   const operation = stateOf(journal);
   if (entry.fault !== "none") return entry.fault;
   if (entry.phase.kind === "reverted" && operation !== "succeeded") return "reverted";
-  if (operation === "cancelled" && isUnsettled(entry)) return "failed";
+  // Nothing has failed on a node that an earlier run left unfinished, and that this run didn't reach.
+  if (operation === "cancelled" && isUnsettled(entry)) return steps.length > 0 ? "failed" : "partly-done";
   if (operation === "running" && isInProgress(entry, steps)) return "running";
 
   const isChanged = isDone(entry) || hasBeenChanged(entry);
