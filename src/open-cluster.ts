@@ -106,15 +106,34 @@ function listCredentials({ secrets }: Cluster, { environment }: ClusterOptions):
   });
 }
 
-/** Opens read-only access to the live configs and the secret stores. The caller closes it. */
+/** How long a diff waits for the record of inactive changes. A diff has to work while Kubernetes is down. */
+const inactiveRecordMs = 5_000;
+
+/** Opens read-only access to the live configs, the secret stores and the inactive changes. The caller closes it. */
 export async function openPlanAccess(
   cluster: Cluster,
   files: RepositoryFiles,
+  nodes: readonly Node[],
   options: ClusterOptions & { readonly readsEffects?: boolean },
 ): Promise<PlanAccess> {
-  const [talos, stores] = await Promise.all([openTalos(cluster, options), openStores(cluster, files, options)]);
+  const [connection, stores] = await Promise.all([
+    connect(cluster, nodes, options),
+    openStores(cluster, files, options),
+  ]);
+  const { talos, kubernetes, close } = connection;
+
+  const read = async ({ signal }: { readonly signal: AbortSignal }) => {
+    const limit = AbortSignal.timeout(inactiveRecordMs);
+    try {
+      return (await kubernetes.lock.readMerges({ signal: AbortSignal.any([signal, limit]) })).inactive ?? [];
+    } catch (error) {
+      if (!limit.aborted) throw error;
+      throw new UserError("The Kubernetes API didn't respond in time", { code: "kubernetes_unreachable" });
+    }
+  };
+  const inactive = { read, nodes: talos.nodes, liveNodes: talos.liveNodes, kubernetes: kubernetes.probe };
   const effects = options.readsEffects ? talos.nodes : undefined;
-  return { liveNodes: talos.liveNodes, effects, stores, close: () => talos.close() };
+  return { liveNodes: talos.liveNodes, effects, inactive, stores, close };
 }
 
 /** Opens read-only access to the nodes, Kubernetes and the lock. The caller closes it. */

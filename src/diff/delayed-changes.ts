@@ -4,6 +4,7 @@ import { type DelayRule, delayRules, type Trigger } from "../talos/changes/delay
 import { hasFeature } from "../talos/releases.ts";
 import { type ConfigPath, scalarsWithPaths } from "../talos/tree/config-node.ts";
 import type { MachineConfig } from "../talos/tree/machine-config.ts";
+import { compareConfigs } from "./compare-configs.ts";
 import type { Change, DocumentDiff } from "./node-diff.ts";
 
 export interface Delay {
@@ -69,6 +70,18 @@ export function touchedBy({ id: { kind } }: DocumentDiff, change: Change, key?: 
   // Inside a field, even an empty map is a setting, such as the `tpm: {}` of an encryption key.
   const isInside = (field: string) => key === undefined && covers(field, path.slice(0, -1));
   return (field) => isInside(field) || leaves.some((leaf) => covers(field, leaf.path));
+}
+
+/** Lists the values in a field, given in the syntax of `DelayRule.fields`. Formatting and key order don't affect it. */
+export function valuesOf(config: MachineConfig, field: string): readonly string[] {
+  const normalized = sideOf(compareConfigs(config, { documents: [] }), "desired");
+  return normalized.documents
+    .flatMap(({ id: { kind, name }, root }) =>
+      scalarsWithPaths(root, kind === undefined ? [] : [kind])
+        .filter(({ path }) => covers(field, path))
+        .map(({ path, node }) => JSON.stringify([name, path, node.text])),
+    )
+    .toSorted();
 }
 
 function covers(field: string, path: ConfigPath): boolean {

@@ -3,12 +3,12 @@
 import { restartCoreDns, type Trigger } from "../talos/changes/delay-rules.ts";
 import type { Role } from "../talos/role.ts";
 import { withoutPureMoves } from "./compare-forms.ts";
-import { findDelays } from "./delayed-changes.ts";
+import { type Delay, findDelays } from "./delayed-changes.ts";
 import type { DocumentDiff } from "./node-diff.ts";
 
 export interface InactiveNote {
-  readonly code: "change_not_active";
-  readonly severity: "warning";
+  readonly code: "change_not_active" | "change_still_inactive";
+  readonly severity: "warning" | "info";
   readonly message: string;
   readonly hint: string;
 }
@@ -44,23 +44,45 @@ const offlineHints: ReadonlyMap<Trigger, string> = new Map([
   ["schematic", `Put it in the schematic instead, and upgrade to the new image. ${grubAdvice}`],
 ]);
 
-/** Returns one note for each event that some change is waiting for, except for the `planned` events. */
-export function describeInactive(
+/** Lists the changes that wait for an event other than the `planned` ones. */
+export function listInactive(
   documents: readonly DocumentDiff[],
-  { role, version, planned = [], isOffline }: InactiveOptions,
-): readonly InactiveNote[] {
-  const delays = findDelays(withoutPureMoves(documents), version);
+  { role, version, planned = [] }: InactiveOptions,
+): readonly Delay[] {
   // Only control plane nodes apply manifests, because that needs a local etcd.
   // See Talos v1.13.9, internal/app/machined/pkg/controllers/k8s/manifest_apply.go.
   const ignored = role === "worker" ? [...planned, "manifests"] : planned;
+  const delays = findDelays(withoutPureMoves(documents), version);
+  return delays.filter(({ waitsFor }) => hints.has(waitsFor) && !ignored.includes(waitsFor));
+}
 
-  return [...hints].flatMap(([trigger, hint]): readonly InactiveNote[] => {
-    const fields = new Set(delays.filter(({ waitsFor }) => waitsFor === trigger).map(({ field }) => field));
-    if (fields.size === 0 || ignored.includes(trigger)) return [];
+/** Returns one note for each event that some change is waiting for, except for the `planned` events. */
+export function describeInactive(
+  documents: readonly DocumentDiff[],
+  options: InactiveOptions,
+): readonly InactiveNote[] {
+  return groupByEvent(listInactive(documents, options)).map(({ trigger, fields, hint }) => {
+    const message = `Not yet active after the config is applied: ${fields}`;
+    const offlineHint = options.isOffline ? offlineHints.get(trigger) : undefined;
+    return { code: "change_not_active", severity: "warning", message, hint: offlineHint ?? hint };
+  });
+}
 
-    const message = `Not yet active after the config is applied: ${[...fields].join(", ")}`;
-    const offlineHint = isOffline ? offlineHints.get(trigger) : undefined;
-    return [{ code: "change_not_active", severity: "warning", message, hint: offlineHint ?? hint }];
+/** Returns one note for each event that the changes of earlier operations are still waiting for. */
+export function describeStillInactive(changes: readonly Pick<Delay, "field" | "waitsFor">[]): readonly InactiveNote[] {
+  return groupByEvent(changes).map(({ trigger, fields, hint }) => ({
+    code: "change_still_inactive",
+    // A new selector for the install disk often means the same disk, and nobody should reinstall to end a warning.
+    severity: trigger === "first-install" ? "info" : "warning",
+    message: `Applied, but not active yet: ${fields}`,
+    hint: hint.replace(" afterwards", ""),
+  }));
+}
+
+function groupByEvent(changes: readonly Pick<Delay, "field" | "waitsFor">[]) {
+  return [...hints].flatMap(([trigger, hint]) => {
+    const fields = new Set(changes.filter(({ waitsFor }) => waitsFor === trigger).map(({ field }) => field));
+    return fields.size === 0 ? [] : [{ trigger, fields: [...fields].join(", "), hint }];
   });
 }
 

@@ -23,9 +23,10 @@ import { withImageForNode } from "../diff/image-for-node.ts";
 import { createProposalMarker } from "../diff/limit-guesses.ts";
 import type { LiveNodes, LiveReading } from "../diff/live-nodes.ts";
 import { markPending } from "../diff/mark-pending.ts";
+import type { NodeDiff } from "../diff/node-diff.ts";
 import { noteAbsent } from "../diff/note-absent.ts";
 import type { Redactor } from "../diff/redaction/create-redactor.ts";
-import { ignoreUserError, UserError } from "../shared/errors.ts";
+import { ignoreUserError, type Note, UserError } from "../shared/errors.ts";
 import { isSchematicId, parseImageReference } from "../talos/images/image-reference.ts";
 import {
   createSchematicLookup,
@@ -37,12 +38,13 @@ import { dropStandingNotes } from "./drop-standing-notes.ts";
 import { noteNotInEffect } from "./note-not-in-effect.ts";
 import { type Compared, desireOptions, invalid, openBase, type Revision } from "./open-revision.ts";
 import type { PlanPorts, PlanRequest } from "./plan-request.ts";
+import { readStillInactive } from "./read-still-inactive.ts";
 import { readKeyHolder, renderControlPlane, withKeys } from "./with-keys.ts";
 
 /** Compares each node's desired and live configs, and registers the secrets of both with the redactor. */
 export async function compareWithLive(
   request: PlanRequest,
-  { cluster, nodes, context }: Revision,
+  { cluster, nodes, context, allNodes }: Revision & { readonly allNodes: Revision["nodes"] },
   ports: PlanPorts,
   redactor: Redactor,
   optional: OptionalWorkers,
@@ -61,12 +63,13 @@ export async function compareWithLive(
   if (!hasRenderedNode && !usesRunningVersion)
     return (await building).map((result) => learnAndCompare(result, undefined, redactor));
 
-  const access = openAccess();
+  const access = openAccess(allNodes.filter(isNode));
   try {
-    const [builtForGitVersion, readings, base] = await Promise.all([
+    const [builtForGitVersion, readings, base, inactiveNotesOf] = await Promise.all([
       building,
       access.then(({ liveNodes }) => readLiveNodes(nodes, liveNodes, ports, context.signal)),
       access.then(({ stores }) => learnDefaultBranch(request, stores, ports, redactor, context.signal)),
+      access.then((opened) => readStillInactive(nodes.filter(isNode), opened, context)),
     ]);
 
     const isProposed = request.defaultBranch !== undefined;
@@ -88,7 +91,10 @@ export async function compareWithLive(
 
     const configs = { withReferences, withSecrets, readings, stores, isProposed };
     const diffs = await learnAndCompareAll(configs, redactor, createSchematicLookup(ports.factory, context));
-    const withAllNotes = diffs.map((node) => ({ ...node, diff: noteAbsent(node.diff, optional) }));
+    const withAllNotes = diffs.map((node) => ({
+      ...node,
+      diff: withNotes(noteAbsent(node.diff, optional), inactiveNotesOf(node.configs.name)),
+    }));
     const compared = await dropStandingNotes(withAllNotes, {
       heads: byName(builtForGitVersion),
       bases: base && byName(base.built),
@@ -102,6 +108,13 @@ export async function compareWithLive(
   } finally {
     access.then(({ close }) => close()).catch(() => undefined);
   }
+}
+
+const isNode = (node: IdentifiedNode): node is Node => !("error" in node);
+
+function withNotes(diff: NodeDiff, notes: readonly Note[]): NodeDiff {
+  const isCompared = diff.kind === "changed" || diff.kind === "unchanged";
+  return isCompared ? { ...diff, notes: [...diff.notes, ...notes] } : diff;
 }
 
 /** The readings by node name. A node that couldn't be identified has none. */

@@ -100,7 +100,8 @@ interface Comparison extends FileComparison {
 
 async function compareLive({ request, head, ports, redactor, reads }: Planning): Promise<Comparison> {
   const { optional, notes } = readOptionalWorkers(request, head);
-  const compared = await compareWithLive(request, chooseNodes(head, request, head.nodes), ports, redactor, optional);
+  const chosen = { ...chooseNodes(head, request, head.nodes), allNodes: head.nodes };
+  const compared = await compareWithLive(request, chosen, ports, redactor, optional);
 
   const coverage = coverageOf(compared, reads);
   const unused = await noteUnusedFiles(request, coverage, head.context);

@@ -1,12 +1,14 @@
-import type { Cluster } from "../desired/cluster/cluster.ts";
+import type { Cluster, Node } from "../desired/cluster/cluster.ts";
 import type { RepositoryFiles } from "../desired/cluster/repository-files.ts";
 import type { SecretStore } from "../desired/secrets/secret-store.ts";
 import type { NodeConfigs } from "../diff/digest-plan.ts";
+import type { InactiveChange } from "../diff/inactive-schema.ts";
 import type { LiveNodes } from "../diff/live-nodes.ts";
 import type { Plan } from "../diff/plan.ts";
 import type { Redactor } from "../diff/redaction/create-redactor.ts";
 import type { SafePlan } from "../diff/redaction/redacted.ts";
-import type { EffectProbe, NodeProbe } from "../health/probes.ts";
+import type { InactiveSource } from "../health/effects/inactive-changes.ts";
+import type { Abortable, EffectProbe, NodeProbe } from "../health/probes.ts";
 import type { ImageFactory } from "../talos/schematic/image-factory.ts";
 
 export interface PlanRequest {
@@ -39,13 +41,18 @@ export interface PlanAccess {
   readonly liveNodes: LiveNodes;
   /** If set, the plan also checks whether each node's active config is in effect. */
   readonly effects?: NodeProbe & EffectProbe;
+  /** If set, the plan also lists the changes that were applied earlier, but aren't active yet. */
+  readonly inactive?: InactiveSource & {
+    /** @throws UserError if Kubernetes is unavailable */
+    read(abortable: Abortable): Promise<readonly InactiveChange[]>;
+  };
   readonly stores: readonly SecretStore[];
   close(): void;
 }
 
 export interface PlanPorts {
   /** Connects to the nodes and secret stores. Required for a live plan, and never called for an offline plan. */
-  readonly openAccess?: () => Promise<PlanAccess>;
+  readonly openAccess?: (nodes: readonly Node[]) => Promise<PlanAccess>;
   readonly factory?: ImageFactory;
   /** Hides live text that isn't in Git. Set it for a plan on GitHub, whose readers may lack access to secrets. */
   readonly hidesLiveOnlyText?: boolean;

@@ -3,6 +3,7 @@ import { checkpointKeys } from "../../src/adapters/kubernetes/lock/checkpoint-st
 import { abortSchema, leaseAnnotationKeys, personSchema } from "../../src/adapters/kubernetes/lock/lease.ts";
 import { packedSchema, signatureSchema } from "../../src/adapters/kubernetes/lock/signed-journal.ts";
 import { signedSchema } from "../../src/adapters/kubernetes/lock/signed-state.ts";
+import { inactiveChangeSchema } from "../../src/diff/inactive-schema.ts";
 import { installSchema } from "../../src/diff/install-schema.ts";
 import { cordonMarkSchema } from "../../src/health/cordon-mark-schema.ts";
 import { badChangeSchema } from "../../src/operations/state/bad-change-schema.ts";
@@ -21,6 +22,7 @@ const schemas = {
   handled: handledSchema,
   soak: soakSchema,
   badChange: badChangeSchema,
+  inactiveChange: inactiveChangeSchema,
   holder: holderSchema,
   person: personSchema,
   abort: abortSchema,

@@ -1,6 +1,6 @@
 /** Compares one cluster with its nodes if the run can reach them, otherwise with the base commit. */
 
-import type { Cluster } from "../../desired/cluster/cluster.ts";
+import type { Cluster, Node } from "../../desired/cluster/cluster.ts";
 import { clusterNamed, findChangedSources } from "../../desired/settings/read-settings-change.ts";
 import { withSecretScope } from "../../diff/redaction/secret-scope.ts";
 import { openFactory, openPlanAccess } from "../../open-cluster.ts";
@@ -69,8 +69,8 @@ export async function diffCluster(
       defaultBranch: isDefaultHead ? undefined : filesAt(settingsSha),
     };
     return withSecretScope(async (scope) => {
-      const openAccess = () =>
-        openPlanAccess(cluster, files, { ...connector.optionsFor(cluster), ...scope, readsEffects: seeksDrift });
+      const openAccess = (nodes: readonly Node[]) =>
+        openPlanAccess(cluster, files, nodes, { ...connector.optionsFor(cluster), ...scope, readsEffects: seeksDrift });
       return planChanges(live, { ...ports, ...scope, openAccess, factory: await openFactory(cluster) }, { signal });
     });
   }

@@ -3,6 +3,7 @@ import { isAbsolute, resolve } from "node:path";
 import { createDiffLimit, type DiffLimit } from "../../adapters/clock/create-diff-limit.ts";
 import { openMergeBase, withoutIgnored } from "../../adapters/workspace/git.ts";
 import { openWorkspace } from "../../adapters/workspace/open-workspace.ts";
+import type { Node } from "../../desired/cluster/cluster.ts";
 import { defaultSettingsPath } from "../../desired/cluster/cluster.ts";
 import type { Revisions } from "../../desired/cluster/repository-files.ts";
 import type { SafePlan } from "../../diff/redaction/redacted.ts";
@@ -54,7 +55,7 @@ async function planLive(call: CommandCall, repository: Repository, { allowNodes 
   const cluster = await readCluster(call, repository, call.args);
   const confirmed = await confirmBranch(call, repository, cluster);
 
-  const openAccess = () => openPlanAccess(cluster, files, clusterOptions(call, confirmed));
+  const openAccess = (nodes: readonly Node[]) => openPlanAccess(cluster, files, nodes, clusterOptions(call, confirmed));
   const ports = { allowNodes, factory: await openFactory(cluster), onProgress: progressLine(call.output), openAccess };
   return (await planChanges({ cluster, files, ...selectionOf(call) }, ports, call)).safe;
 }

@@ -3,6 +3,7 @@
 import { relative, resolve, sep } from "node:path";
 import { readAgeKeys } from "../../adapters/secret-stores/read-age-keys.ts";
 import { findIgnored } from "../../adapters/workspace/git.ts";
+import type { Node } from "../../desired/cluster/cluster.ts";
 import { Remarks } from "../../desired/config/remarks.ts";
 import { isCandidate } from "../../desired/layouts/read-texts.ts";
 import { readSettings } from "../../desired/settings/read-settings.ts";
@@ -146,7 +147,10 @@ async function compareLive(call: CommandCall, repository: Repository, conversion
 
   try {
     const confirmed = await confirmBranch(call, repository, cluster);
-    const ports = { factory, openAccess: () => openPlanAccess(cluster, files, clusterOptions(call, confirmed)) };
+    const ports = {
+      factory,
+      openAccess: (nodes: readonly Node[]) => openPlanAccess(cluster, files, nodes, clusterOptions(call, confirmed)),
+    };
     return (await planChanges({ cluster, files, selectors: ["all"], command: "diff all" }, ports, call)).safe;
   } catch (error) {
     if (!(error instanceof UserError) || call.signal.aborted) throw error;

@@ -53,7 +53,7 @@ export function openMismatch(text: string, detail: string, wanted: unknown = "")
  * @throws UserError `unreachable`, also for a resource in a form that we don't know
  */
 export async function readResources<Spec>(
-  { node, nodes, signal }: MismatchSource,
+  { node, nodes, signal }: Pick<MismatchSource, "node" | "nodes" | "signal">,
   kind: string,
   schema: z.ZodMiniType<Spec>,
 ): Promise<readonly TalosResource<Spec>[]> {

@@ -80,6 +80,13 @@ export const imageCodes = {
     when: "the config is applied, but a change [needs more](../guides/sync.md#when-a-change-takes-effect) to take effect",
     fix: "Follow the hint.",
   },
+  change_still_inactive: {
+    isSurprise: false,
+    areas: [],
+    severity: "warning",
+    when: "an earlier operation has applied a change that [isn't active yet](../guides/sync.md#when-a-change-takes-effect)",
+    fix: "Follow the hint.",
+  },
   version_kept: {
     isSurprise: false,
     areas: [],

@@ -4,7 +4,7 @@
  * The order is:
  * 1. `recordApplied` records the progress of a replaced operation, and the values to send, in `LastApplied`.
  * 2. The journal is stored, which overwrites the journal of the replaced operation.
- * 3. The nodes change, and the `when: after` Jobs run.
+ * 3. The nodes change, `recordInactive` records what isn't active yet, and the `when: after` Jobs run.
  * 4. `recordApplied` and `recordBadChanges` record the outcome.
  * 5. The lock is released. Only then does a next run start, because it needs the lock.
  *
@@ -39,6 +39,7 @@ import type { ExecutablePlan } from "./planning/executable-plan.ts";
 import type { OperationResult } from "./planning/operation-spec.ts";
 import { recordApplied } from "./record-applied.ts";
 import { recordBadChanges } from "./record-bad-changes.ts";
+import { recordInactive } from "./record-inactive.ts";
 import { createProgressRedactor } from "./redact-cluster-text.ts";
 import { reportLateFailures } from "./report-late-failures.ts";
 import { withReconnect } from "./resume.ts";
@@ -135,7 +136,7 @@ async function executeAndClose(context: LockedContext, execution: Execution): Pr
 
 async function executeAndRecord(context: LockedContext, execution: Execution): Promise<ExecutionResult> {
   const applied = await recordApplied(context, execution, async () => {
-    const nodesResult = await storeJournalAndChangeNodes(context, execution);
+    const nodesResult = await recordInactive(context, execution, () => storeJournalAndChangeNodes(context, execution));
     const jobsResult = await runAfterJobs(nodesResult, execution);
     return reportLateFailures(applyStopRequest(jobsResult, execution), execution);
   });

@@ -27,7 +27,7 @@ import { type Comparison, compareStates, recordComparison } from "./compare-stat
 import { type CannotResume, decideUnfinished, hasCordon, whyApprovalInvalid } from "./decide-unfinished.ts";
 import { findHold } from "./find-hold.ts";
 import { isApprovalFor, keepUnreachable, recipientOf } from "./find-push.ts";
-import { describeConflicts, type MergeNotice } from "./merge-notice.ts";
+import { describeConflicts, type MergeNotice, syncedNotice } from "./merge-notice.ts";
 import type { SyncContext } from "./merge-ports.ts";
 import { planSync, tryPlanSync } from "./plan-sync.ts";
 import { recordStops } from "./record-stops.ts";
@@ -154,7 +154,7 @@ async function decidePlan(plan: OperationPlan, comparison: Comparison, context: 
   if (errors.length === 0 && !hasWork) {
     const absent = plan.findings.filter(isAbsence);
     if (absent.length > 0) return notifyOrIdle(openPush, { kind: "partial", findings: absent }, plan);
-    return notifyOrIdle(openPush, { kind: "unchanged" }, plan);
+    return notifyOrIdle(openPush, syncedNotice("unchanged", plan.findings), plan);
   }
 
   const blockingNotice = findBlockingNotice(plan, comparison, context);

@@ -8,7 +8,8 @@ import type { NodeState } from "../state/operation.ts";
 
 /** The status of a push's sync, as reported to users. `asked` means that the sync requires confirmation. */
 export type MergeNotice =
-  | { readonly kind: "unchanged" | "succeeded" }
+  /** `inactive` lists the changes of earlier syncs that aren't active yet. Users were already notified of them. */
+  | { readonly kind: "unchanged" | "succeeded"; readonly inactive?: readonly Problem[] }
   | { readonly kind: "not-active"; readonly changes: readonly Problem[] }
   /** Some workers were skipped. With `isOpen`, scheduled runs will sync the powered-off workers later. */
   | { readonly kind: "partial"; readonly findings: readonly GateFinding[]; readonly isOpen?: boolean }
@@ -30,6 +31,12 @@ export type MergeNotice =
 export interface NoticePlan extends OperationPlan {
   /** The plan of the command that the notice offers, if it can differ. */
   readonly ofCommand?: OperationPlan;
+}
+
+/** Builds the notice for nodes that have the configs of the default branch. */
+export function syncedNotice(kind: "unchanged" | "succeeded", findings: readonly GateFinding[]): MergeNotice {
+  const inactive = findings.filter(({ code }) => code === "change_still_inactive");
+  return inactive.length === 0 ? { kind } : { kind, inactive };
 }
 
 /** Checks whether a notice with a plan asks for a `sync` command. */

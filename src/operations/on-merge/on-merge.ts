@@ -15,7 +15,7 @@ import type { OperationProgress, Reason } from "../state/operation.ts";
 import { timeLimitCode, waitingCode } from "../state/operation-record.ts";
 import { type ApprovedSync, decideSync, type SyncDecision } from "./decide-sync.ts";
 import { findPush, formatPush, isApprovalFor, readPushes, recipientOf } from "./find-push.ts";
-import { type MergeNotice, offersCommand } from "./merge-notice.ts";
+import { type MergeNotice, offersCommand, syncedNotice } from "./merge-notice.ts";
 import type { Branch, OnMergeContext, StoredBranch } from "./merge-ports.ts";
 import { planCommand } from "./plan-sync.ts";
 import { recordCurrentPush, reportOnPush } from "./report-on-push.ts";
@@ -207,7 +207,7 @@ function successNotice(findings: SyncEnd["findings"] = []): MergeNotice {
   const changes = findings.filter(({ code }) => code === "change_not_active");
   const absent = findings.filter(isAbsence);
   if (absent.length > 0) return { kind: "partial", findings: [...absent, ...changes] };
-  return changes.length === 0 ? { kind: "succeeded" } : { kind: "not-active", changes };
+  return changes.length === 0 ? syncedNotice("succeeded", findings) : { kind: "not-active", changes };
 }
 
 /**

@@ -1,5 +1,7 @@
 /** The state that automatic sync stores in the cluster, besides the journal. Times are Unix milliseconds. */
+
 import * as z from "zod/mini";
+import type { InactiveChange } from "../../diff/inactive-schema.ts";
 import { type Stored, storedObject } from "../../shared/stored-schema.ts";
 
 /** The record of one field on one node. IDs and values are the keyed hashes of a `ComparedField`. */
@@ -100,11 +102,12 @@ export type MergedPull = Stored<typeof pullSchema>;
 export type Push = Stored<typeof pushSchema>;
 export type Soak = Stored<typeof soakSchema>;
 
-/** The stored state of automatic sync. A part is undefined if it is missing, or isn't authentic. */
+/** The stored state of earlier syncs. A part is undefined if it is missing, or isn't authentic. */
 export interface MergeState {
   readonly applied?: LastApplied;
   readonly handled?: Stored<typeof handledSchema>;
   readonly soak?: Soak;
+  readonly inactive?: readonly InactiveChange[];
 }
 
 /** An update that replaces only the given parts. `null` removes the soak. */

@@ -11,7 +11,7 @@ import { readDrifts } from "./read-drifts.ts";
 
 export interface SyncGoals {
   readonly goals: readonly NodeGoal[];
-  /** The plan has a change that won't take effect during the sync. */
+  /** A change from this sync or an earlier operation won't take effect during the sync. */
   readonly hasInactiveChanges: boolean;
 }
 

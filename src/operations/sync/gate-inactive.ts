@@ -1,8 +1,15 @@
-/** Warns of the changes that an operation applies, but doesn't activate. */
+/** Warns of the changes that are applied, but that a sync doesn't activate. */
+import { findDelays } from "../../diff/delayed-changes.ts";
 import { describeInactive, type InactiveNote, joinInactive } from "../../diff/describe-inactive.ts";
+import type { InactiveChange } from "../../diff/inactive-schema.ts";
+import { findStillInactive, gateStillInactive } from "../../health/effects/inactive-changes.ts";
 import type { GateFinding } from "../../health/gate.ts";
+import type { Abortable } from "../../health/probes.ts";
+import { ignoreUserError } from "../../shared/errors.ts";
 import type { Trigger } from "../../talos/changes/delay-rules.ts";
 import { haveOtherKernelArguments } from "../../talos/schematic/compare-schematics.ts";
+import type { PlanInputs } from "../engine/planning/executable-plan.ts";
+import type { ReadAccess } from "../engine/planning/operation-spec.ts";
 import type { Forecast } from "./forecast-tasks.ts";
 
 /**
@@ -25,11 +32,8 @@ function findInactive(forecasts: readonly Forecast[]): readonly InactiveNote[] {
 }
 
 function inactiveAfter(apply: Forecast, later: readonly Forecast[]): readonly InactiveNote[] {
-  const planned: Trigger[] = [];
-  if ([apply, ...later].some(({ task }) => task?.intent.disrupts)) planned.push("restart", "dns-restart");
-  if (later.some(({ task }) => task?.intent.target !== undefined)) planned.push("upgrade");
-  if ([apply, ...later].some(installsOtherArguments)) planned.push("schematic");
-  if (later.some(({ round }) => round.kind === "kubernetes")) planned.push("manifests");
+  const planned = [...listEvents(later), ...(apply.task?.intent.disrupts ? restarts : [])];
+  if (installsOtherArguments(apply)) planned.push("schematic");
 
   const { documents, desired, facts } = apply.drift;
   return describeInactive(documents, { role: desired.node.role, version: facts.version, planned });
@@ -39,4 +43,42 @@ function inactiveAfter(apply: Forecast, later: readonly Forecast[]): readonly In
 function installsOtherArguments({ drift: { facts }, task }: Forecast): boolean {
   const desired = task?.intent.target?.schematic;
   return facts.schematic !== undefined && desired !== undefined && haveOtherKernelArguments(facts.schematic, desired);
+}
+
+const restarts: readonly Trigger[] = ["restart", "dns-restart"];
+
+function listEvents(forecasts: readonly Forecast[]): readonly Trigger[] {
+  const events: Trigger[] = [];
+  if (forecasts.some(({ task }) => task?.intent.disrupts)) events.push(...restarts);
+  if (forecasts.some(({ task }) => task?.intent.target !== undefined)) events.push("upgrade");
+  if (forecasts.some(installsOtherArguments)) events.push("schematic");
+  if (forecasts.some(({ round }) => round.kind === "kubernetes")) events.push("manifests");
+  return events;
+}
+
+/**
+ * Reports the changes of earlier operations that stay inactive after this sync. A field that the sync changes again is
+ * left to `gateInactiveSync`.
+ * @param forecasts each node's rounds, by name
+ */
+export async function gateInactiveEarlier(
+  forecasts: ReadonlyMap<string, readonly Forecast[]>,
+  { ordered, lock }: PlanInputs,
+  access: ReadAccess,
+  abortable: Abortable,
+): Promise<readonly GateFinding[]> {
+  // Another gate reports an unreadable lock.
+  const stored =
+    lock.kind === "unreadable" ? undefined : await access.lock.readMerges(abortable).catch(ignoreUserError);
+  const byNode = await findStillInactive(stored?.inactive ?? [], ordered, access, abortable);
+
+  const remaining = [...byNode].map(([name, changes]) => {
+    const rounds = forecasts.get(name) ?? [];
+    const events = listEvents(rounds);
+    const delays = rounds.flatMap(({ drift }) => findDelays(drift.documents, drift.facts.version));
+    const isUntouched = ({ field, waitsFor }: InactiveChange) =>
+      !events.includes(waitsFor) && !delays.some((delay) => delay.field === field);
+    return [name, changes.filter(isUntouched)] as const;
+  });
+  return gateStillInactive(new Map(remaining));
 }

@@ -41,7 +41,7 @@ import { editedNames, listObjects } from "../upgrade-kubernetes/list-objects.ts"
 import { hasMinorOf } from "../upgrade-kubernetes/plan-kubernetes.ts";
 import { findKubernetesDrift } from "./find-kubernetes-drift.ts";
 import { type Forecast, forecastTasks, nameOf } from "./forecast-tasks.ts";
-import { gateInactiveSync } from "./gate-inactive.ts";
+import { gateInactiveEarlier, gateInactiveSync } from "./gate-inactive.ts";
 import { gateCanary, gateKubernetesRounds, gateStagedByOthers, gateTalosRounds, gateWindow } from "./gate-sync.ts";
 import { findDrift, imageIn, type NodeDrift, type NodeGoal, replacesStaged } from "./node-goal.ts";
 import { nodesFirst, planRounds } from "./plan-rounds.ts";
@@ -81,6 +81,7 @@ export async function prepareSync(
     ...work.findings,
     ...manifestObjects.findings,
     ...(await gateWork(work, spec, inputs, ports, { signal })),
+    ...(await gateInactiveEarlier(work.forecastsByNode, inputs, ports.access, { signal })),
     ...noteClosedWindow(work, spec, ports),
   ];
   const digestParts = [
@@ -92,7 +93,7 @@ export async function prepareSync(
   const upgradesKubernetes = kubernetes.target !== undefined;
   const canaryFirst = nodesFirst(work.rounds, canary ? [canary] : []);
   const rounds = nodesFirst(canaryFirst, intent.repairs);
-  const hasInactiveChanges = findings.some(({ code }) => code === "change_not_active");
+  const hasInactiveChanges = findings.some(({ code }) => ["change_not_active", "change_still_inactive"].includes(code));
   const sync = { ...work, place, access: ports.access, hasInactiveChanges };
   return {
     prepared: {

@@ -7,12 +7,14 @@ import type { KeptSnapshot } from "../../operations/ports/snapshot-store.ts";
 import type { HistoryReport, PastOperation } from "../../operations/state/history.ts";
 import { bytesText, shortList } from "../../shared/plain-text.ts";
 import { composeHistory } from "../answers/history-list.ts";
+import { aboutCluster, completeHint, inComment } from "../complete-hint.ts";
 import { timeText } from "../describe-time.ts";
 import { describeTrial } from "../notice/describe-drift.ts";
-import { isInvalid, isSettled } from "../plan/plan-facts.ts";
+import { collectNotes } from "../plan/collect-notes.ts";
+import { awaitsActivation, isInvalid, isSettled, isStillInactive } from "../plan/plan-facts.ts";
 import type { Status } from "../status.ts";
 import { type Difference, groupDifferences } from "../sync-state.ts";
-import { codeSpan, escapeMarkdown } from "../text/escape-markdown.ts";
+import { codeSpan, escapeMarkdown, hintText } from "../text/escape-markdown.ts";
 import { link, linkRevision, paragraph, type ReportContext } from "../text/markdown.ts";
 import { omissionNotice, type Piece, packPieces } from "../text/pack-pieces.ts";
 import { maxSectionLength } from "./render-dashboard.ts";
@@ -53,7 +55,8 @@ export interface GitComparison {
 /** Renders which nodes differ from Git. Node health is left to the node table, so that the two can't disagree. */
 export function composeGit(comparison: GitComparison, context: SectionContext): string {
   const branch = `the default branch at ${linkRevision(comparison.plan.revision, context)}`;
-  const paragraphs = describeComparison(comparison, branch).map((line) => paragraph(line, "Git"));
+  const lines = [...describeComparison(comparison, branch), ...describeActivation(comparison, context)];
+  const paragraphs = lines.map((line) => paragraph(line, "Git"));
   return packSection(paragraphs, "Compared", context);
 }
 
@@ -61,9 +64,19 @@ function describeComparison({ plan: { nodes }, drift, differences }: GitComparis
   if (nodes.some(isInvalid)) return [statusLine("blocked", `A config on ${branch} is invalid.`)];
   if (differences.length > 0) return describeDifferences(differences, branch);
   if (drift === "drifted") return [statusLine("behind", `The cluster differs from ${branch}.`)];
+  if (nodes.every(isSettled) && nodes.some(awaitsActivation)) return [];
   if (drift === "clean") return [statusLine("done", `Every node matches ${branch}.`)];
   if (nodes.every(isSettled)) return [statusLine("done", `Every node that was compared matches ${branch}.`)];
   return [statusLine("unknown", `The last drift check against ${branch} was incomplete.`)];
+}
+
+/** Returns one status line for each event that applied changes are waiting for, with the way to cause that event. */
+function describeActivation({ plan }: GitComparison, { cluster }: SectionContext): readonly string[] {
+  const waiting = collectNotes(plan).filter(({ note }) => isStillInactive(note));
+  return waiting.map(({ note: { message, hint = "" }, nodes }) => {
+    const advice = hintText(completeHint(hint, aboutCluster(cluster), inComment));
+    return statusLine("not-active", `${escapeMarkdown(`${message} (on ${shortList(nodes, 4)})`)}. ${advice}`);
+  });
 }
 
 const differenceEndings = {

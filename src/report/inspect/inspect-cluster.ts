@@ -17,6 +17,7 @@ import { createNameRedactor } from "../../health/create-name-redactor.ts";
 import { describeCluster } from "../../health/describe-cluster.ts";
 import { toDrainPolicy } from "../../health/drained-pods.ts";
 import { describeMismatches } from "../../health/effects/describe-mismatches.ts";
+import { findStillInactive, gateStillInactive } from "../../health/effects/inactive-changes.ts";
 import { unlessEtcdIsDown } from "../../health/etcd-outage.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import { gateCluster } from "../../health/gates/gate-cluster.ts";
@@ -32,7 +33,7 @@ import { readStorage } from "../../health/storage/read-storage.ts";
 import { gateStorageHealth } from "../../health/storage/storage-health.ts";
 import type { ClusterLock, LockState } from "../../operations/ports/cluster-lock.ts";
 import { describeBadChanges, listAffectedNodes } from "../../operations/state/bad-changes.ts";
-import { UserError } from "../../shared/errors.ts";
+import { ignoreUserError, UserError } from "../../shared/errors.ts";
 import { effectNames } from "../../talos/changes/effect-table.ts";
 import type { ImageFactory } from "../../talos/schematic/image-factory.ts";
 import { describeJournal } from "../describe-journal.ts";
@@ -53,7 +54,7 @@ export interface InspectAccess {
   readonly nodes: NodeProbe & EffectProbe & OutboundProbe;
   readonly liveNodes: LiveNodes;
   readonly kubernetes: KubernetesProbe;
-  readonly lock: Pick<ClusterLock, "read">;
+  readonly lock: Pick<ClusterLock, "read" | "readMerges">;
   close(): void;
 }
 
@@ -120,6 +121,7 @@ export async function inspectCluster(
     const skippedJobFindings = runsChecks ? checkJobsOf(cluster).map(describeUnrunJob) : [];
     const findings = [
       ...badChangeFindings,
+      ...(knownLock ? await findInactive(selectedNodes, access, signal) : []),
       ...findNewerRecords(lockReading),
       ...findUnverified(knownLock),
       ...(await findMissingApps(knownLock, { kubernetes: access.kubernetes, observation, signal })),
@@ -230,6 +232,13 @@ async function findBadChanges(
   };
   const affectedNodes = observation.nodes.map(({ node }) => node).filter(({ name }) => names.includes(name));
   return describeBadChanges(lock.badChanges, new Map(await pMap(affectedNodes, read, { concurrency })), observation);
+}
+
+/** Reports the changes that were applied to these nodes, but aren't active yet. */
+async function findInactive(observed: ClusterObservation["nodes"], access: InspectAccess, signal: AbortSignal) {
+  const { inactive = [] } = (await access.lock.readMerges({ signal }).catch(ignoreUserError)) ?? {};
+  const nodes = observed.map(({ node }) => node);
+  return gateStillInactive(await findStillInactive(inactive, nodes, access, { signal }));
 }
 
 /** Lists each node's desired Talos image, and shows the redactor its config. Nodes that failed to render are omitted. */

@@ -149,7 +149,11 @@ function paragraphsOf(notice: MergeNotice, context: MergeNoticeContext): readonl
   switch (notice.kind) {
     case "succeeded":
     case "unchanged":
-      return ["The nodes match the default branch."];
+      if (notice.inactive === undefined) return ["The nodes match the default branch."];
+      return [
+        "The nodes have the configs from the default branch, but some earlier changes haven't taken effect yet.",
+        ...notice.inactive.map(({ message, hint = "" }) => advise(`${message}. ${hint}`)),
+      ];
     case "not-active":
       return [
         `${mentionPrefix}The configs from the default branch were applied, but some changes haven't taken effect yet.`,

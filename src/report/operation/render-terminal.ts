@@ -84,6 +84,7 @@ function consequenceText(operation: OperationPlanView, options: TerminalOptions)
 const actionableWarningCodes: ReadonlySet<string> = new Set([
   "change_not_active",
   "change_not_verified",
+  "change_still_inactive",
   "node_left_out",
   "node_off",
   "operation_unfinished",

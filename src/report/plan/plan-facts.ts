@@ -145,6 +145,13 @@ export function hasDrifted(node: SafeNodeDiff): boolean {
 
 const isInEffect = ({ notes }: SafeNodeDiff) => notes.every(({ code }) => code !== "config_not_in_effect");
 
+/** Checks whether a note is about a change from an earlier operation that a user still has to activate. */
+export const isStillInactive = ({ code, severity }: SafeNote) =>
+  code === "change_still_inactive" && severity === "warning";
+
+/** Checks whether a node has such a change. That isn't drift, because no sync would activate it. */
+export const awaitsActivation = ({ notes }: SafeNodeDiff) => notes.some(isStillInactive);
+
 /** Checks whether a node matches Git except for the installer image in its config, as is normal after `upgrade`. */
 export function lacksOnlyInstaller(node: SafeNodeDiff): boolean {
   return node.kind === "changed" && changesOnlyInstaller(node.documents) && isInEffect(node) && !needsUpgrade(node);

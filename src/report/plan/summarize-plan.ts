@@ -4,6 +4,7 @@ import type { SafeNodeDiff, SafeNote, SafePlan } from "../../diff/redaction/reda
 import { plural, shortList } from "../../shared/plain-text.ts";
 import { collectNotes } from "./collect-notes.ts";
 import {
+  awaitsActivation,
   differs,
   isInvalid,
   listChangedFields,
@@ -104,6 +105,7 @@ function headline(plan: SafePlan, counts: Counts): string {
   const count = (matches: (note: SafeNote) => boolean) => plan.nodes.filter(({ notes }) => notes.some(matches)).length;
   const unbootable = count(({ code, severity }) => code === "file_breaks_boot" && severity === "error");
   const notInEffect = count(({ code }) => code === "config_not_in_effect");
+  const inactive = plan.nodes.filter(awaitsActivation).length;
   const isAdded = ({ code }: SafeNote) => code === "node_added";
   const added = count(isAdded) + plan.notes.filter(isAdded).length;
 
@@ -114,6 +116,7 @@ function headline(plan: SafePlan, counts: Counts): string {
     ...(plan.mode === "offline" ? offlineParts(plan, counts) : liveParts(plan, counts)),
     unbootable > 0 && `${unbootable} can't boot`,
     notInEffect > 0 && `not in effect on ${plural(notInEffect, "node")}`,
+    inactive > 0 && `an earlier change isn't active on ${plural(inactive, "node")}`,
     invalid > 0 && `${invalid} invalid`,
     unreachable > 0 && `${unreachable} unreachable`,
     withheld > 0 && `${withheld} withheld`,

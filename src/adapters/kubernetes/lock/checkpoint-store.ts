@@ -21,6 +21,7 @@ export const checkpointKeys = {
   handled: "talos-chatops/handled-merges",
   applied: "talos-chatops/last-applied",
   soak: "talos-chatops/soak",
+  inactive: "talos-chatops/inactive-changes",
   badChanges: "talos-chatops/bad-changes",
 } as const;
 

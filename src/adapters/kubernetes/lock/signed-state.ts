@@ -1,5 +1,7 @@
 /** Signs the checkpoint's records of merges and faulty changes. A field without a valid signature counts as missing. */
+
 import * as z from "zod/mini";
+import { inactiveChangeSchema } from "../../../diff/inactive-schema.ts";
 import type { ClusterSigner, Statement } from "../../../operations/ports/cluster-signer.ts";
 import { badChangeSchema } from "../../../operations/state/bad-change-schema.ts";
 import type { BadChange } from "../../../operations/state/bad-changes.ts";
@@ -16,7 +18,7 @@ import { findNewerVersion, formatVersions, requireKnownFormat } from "../../../s
 import { type Checkpoint, checkpointKeys } from "./checkpoint-store.ts";
 import { readAnnotation } from "./lease.ts";
 
-const signedFields = ["applied", "handled", "soak", "badChanges"] as const;
+const signedFields = ["applied", "handled", "soak", "inactive", "badChanges"] as const;
 type SignedField = (typeof signedFields)[number];
 
 const purposeOf = (field: SignedField): Statement["purpose"] => (field === "badChanges" ? "bad-changes" : "merges");
@@ -36,11 +38,17 @@ export const signedSchema = z.object({
  *
  * @param at the current time, in Unix milliseconds
  */
-export function signMergeState({ applied, handled, soak }: MergeStateChange, at: number, signer: ClusterSigner) {
+export function signMergeState(
+  { applied, handled, soak, inactive }: MergeStateChange,
+  at: number,
+  signer: ClusterSigner,
+) {
   return {
     applied: applied && sign("applied", pack(applied), at, signer),
     handled: handled && sign("handled", handled, at, signer),
     soak: soak && sign("soak", soak, at, signer),
+    inactive:
+      inactive && (inactive.length === 0 ? null : sign("inactive", packJournal(JSON.stringify(inactive)), at, signer)),
   };
 }
 
@@ -59,10 +67,12 @@ function pack(applied: MergeState["applied"]): string {
 /** Reads the merge state, leaving out each field that lacks a valid signature. */
 export function verifyMergeState(checkpoint: Checkpoint, signer: ClusterSigner): MergeState {
   const packed = readVerifiedText(checkpoint, "applied", signer);
+  const packedInactive = readVerifiedText(checkpoint, "inactive", signer);
   return {
     applied: readAnnotation(packed && unpackJournal(packed), lastAppliedSchema),
     handled: readAnnotation(readVerifiedText(checkpoint, "handled", signer), handledSchema),
     soak: readAnnotation(readVerifiedText(checkpoint, "soak", signer), soakSchema),
+    inactive: readAnnotation(packedInactive && unpackJournal(packedInactive), z.array(inactiveChangeSchema)),
   };
 }
 

@@ -87,6 +87,7 @@ export function bindWithoutDiff(
 
 const gatedNotes = [
   "change_not_active",
+  "change_still_inactive",
   "config_owner",
   "dangerous_change",
   "grants_access",
