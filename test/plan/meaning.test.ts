@@ -444,7 +444,7 @@ test.for([
   { op: "create", path: "/etc/kubernetes/manifests/a.yaml", conclusion: "success" },
   { op: "create", path: "/etc/cri/conf.d/20-customization.part", conclusion: "success" },
 ])("a file with op $op at $path makes the check a $conclusion", async ({ op, path, conclusion }) => {
-  const { check } = await diff(patch({ files: [{ op, path, content: "a" }] }));
+  const { check } = await diff(patch({ files: [{ op, path, content: "a = 1" }] }));
 
   expect(check.conclusion).toBe(conclusion);
   expect(check.title.includes("can't boot")).toBe(conclusion === "failure");
