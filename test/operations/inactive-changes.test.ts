@@ -3,6 +3,7 @@ import { createRedactor } from "../../src/diff/redaction/create-redactor.ts";
 import { planChanges } from "../../src/plan/plan-changes.ts";
 import type { PlanAccess } from "../../src/plan/plan-request.ts";
 import { composeGit } from "../../src/report/dashboard/compose-sections.ts";
+import { composeStatus } from "../../src/report/health/compose-health.ts";
 import { inspectCluster } from "../../src/report/inspect/inspect-cluster.ts";
 import { describeNotice } from "../../src/report/operation/render-merge-notice.ts";
 import { summarizePlan } from "../../src/report/plan/summarize-plan.ts";
@@ -46,7 +47,7 @@ test("every report lists an applied change until its nodes have rebooted", async
   const request = { ...scene.request("sync"), selectors: ["all"], runsChecks: false };
   const ports = { openAccess: async () => accessOf(scene), redactor: createRedactor(), now: 0 };
   const status = await scene.world.time.pass(inspectCluster(request, ports, abortable), () => false);
-  expect(status?.findings).toContainEqual(finding);
+  expect(JSON.stringify(status && composeStatus(status))).toMatch(/not active yet.*`\/talos reboot m3 w1`/);
   expect((await scene.operate("sync"))?.progress.findings).toContainEqual(finding);
 
   const plan = (await diff(scene)) ?? expect.unreachable();

@@ -51,7 +51,7 @@ async function updateNotice(
   const message = { audience: { people: [] }, clusters: [cluster] };
 
   if (review.kind === "over" && matchesGit) {
-    const text = "There are no unfinished operations, and the nodes match the repository.";
+    const text = "There are no unfinished operations, and the nodes have the desired configs and versions.";
     const subject = { topic: "operation", cluster: cluster.name, url: links.runUrl } as const;
     const notice = { ...subject, event: "resolved", title: `${cluster.name} is in sync again`, text } as const;
     await tell({ ...message, notice, incident: "" }, publisher);

@@ -270,7 +270,7 @@ function combineRounds(
     intent: version === undefined ? intent : { ...intent, target },
     unchanged: lines.length === 0,
     revertible: true,
-    summary: `${node.name === canary ? "goes first: " : ""}${lines.join("; then ") || "matches the repository"}`,
+    summary: `${node.name === canary ? "goes first: " : ""}${lines.join("; then ") || "has the desired config and versions"}`,
   };
 }
 

@@ -60,8 +60,10 @@ export function knownProblems(report: Report): Report["findings"] {
 export function statusRemarks(report: Report): readonly Omit<HealthArea, "name">[] {
   const unknown = `Unknown: Kubernetes versions, readiness, cordons and the cluster lock. ${report.kubernetes.problem}.`;
   const unhealthy = `The cluster is ${healthHeadline(report)}. Run \`health\` for details.`;
+  const inactive = report.findings.filter(({ code }) => code === "change_still_inactive");
   return [
     ...(lacksKubernetesAccess(report) ? [{ tone: "notice", text: unknown } as const] : []),
+    ...inactive.map(({ message, hint }) => ({ tone: "notice", text: `${message}. ${hint}` }) as const),
     ...(knownProblems(report).length > 0 ? [{ tone: "bad", text: unhealthy } as const] : []),
   ];
 }
