@@ -53,6 +53,16 @@ const encrypted = (data: string, type = "str") => `ENC[AES256_GCM,data:${btoa(da
 const sopsFile = (text: string) => `${text}sops:\n  mac: ${encrypted("mac")}\n`;
 
 describe("an offline diff of a talhelper repository", () => {
+  test.each(["additionalMachineCertSans:\n  -\nnodes:\n", "worker:\n  machineFiles:\n    -\nnodes:\n"])(
+    "refuses the empty item in %j",
+    async (list) => {
+      const { errors, text } = await diff(small, edited("nodes:\n", list));
+
+      expect(errors[0]).toMatch(/empty/);
+      expect(text).toMatch(/talconfig\.yaml:\d+/);
+    },
+  );
+
   test("names an update of Talos, at its line in talenv.yaml", async () => {
     const { changes, text } = await diff(small, replacing(small, talenv, "v1.11.5", "v1.11.6"));
 
