@@ -1,4 +1,4 @@
-/** The example cluster before a pull request that raises buffer sizes, lowers an MTU and adds an NFS option. */
+/** The example cluster before a pull request that raises buffer sizes and adds an NFS option. */
 import type { Drift } from "./example-cluster.ts";
 
 export const exampleDrift: Readonly<Record<string, Drift>> = {
@@ -7,7 +7,6 @@ export const exampleDrift: Readonly<Record<string, Drift>> = {
   "talos-m03": {
     edits: [
       ['net.core.rmem_max: "67108864"', 'net.core.rmem_max: "33554432"'],
-      ["mtu: 1500", "mtu: 9000"],
       // The node lacks this line. Another value would be redacted, because only Git shows that a line is no secret.
       ["nconnect=16\n              ", ""],
     ],

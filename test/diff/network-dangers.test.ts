@@ -59,6 +59,17 @@ describe("findConfigDangers() for an MTU", () => {
     ["Flannel", doc("KubeFlannelCNI", ""), doc("KubeFlannelCNI", "backendMTU: 9000")],
     ["a VXLAN", "", doc("VXLAN", `name: a, parent: eth0, ${jumbo}`)],
     ["a veth peer", "", doc("Veth", `name: a, peer: {name: b, ${jumbo}}`)],
+    ["a decrease", eth0(jumbo), eth0("mtu: 900")],
+    ["a first value below the default", link(""), link("mtu: 150")],
+    ["a removed jumbo MTU", eth0(jumbo), eth0("")],
+    ["a removed jumbo link", link(jumbo), ""],
+    ["a lower VLAN", oldVlan(""), oldVlan("mtu: 900")],
+    ["a new VLAN below its parent", link(jumbo), link(jumbo) + vlan("mtu: 900")],
+    ["a bond that resets its port", link(jumbo), bond("")],
+    ["a lower route", route(""), route("mtu: 900")],
+    ["a lower WireGuard", doc("Wireguard", "name: wg0"), doc("Wireguard", "name: wg0, mtu: 142")],
+    ["a lower KubeSpan", doc("KubeSpan", "enabled: true"), network("kubespan: {enabled: true, mtu: 1300}")],
+    ["a lower Flannel", doc("KubeFlannelCNI", "backendMTU: 9000"), doc("KubeFlannelCNI", "")],
     ["a reference", link(jumbo), link("mtu: ak://net/MTU")],
   ])("requires consent for %s", (_, live, desired) => {
     expect(consentsFor(live + named, desired + named)).toEqual(["network"]);
@@ -66,9 +77,8 @@ describe("findConfigDangers() for an MTU", () => {
   });
 
   test.each([
-    ["a decrease", eth0(jumbo), eth0("mtu: 4000")],
+    ["another spelling", eth0(jumbo), eth0("mtu: 9_000")],
     ["an explicit default", "", link("mtu: 1500")],
-    ["a removed jumbo MTU", link(jumbo), ""],
     ["a removed VLAN", oldVlan("mtu: 1400"), eth0(jumbo)],
     ["a move to a document", eth0(jumbo), link(jumbo)],
     ["a move from a selector", devices(selected("igb", 9000)), alias + link(jumbo, "net0")],
@@ -102,7 +112,10 @@ describe("findConfigDangers() for an MTU", () => {
     ["quiet", "bond=bond0:eth0::9000", ["network"]],
     ["bond=bond0:eth0::9000", "bond=bond0:eth0,eth1::9000", ["network"]],
     ["bond=bond0:eth0::1400", "bond=bond0:eth0", ["network"]],
-    ["bond=bond0:eth0::9000", "bond=bond0:eth0:mode=802.3ad:4000", []],
+    ["bond=bond0:eth0::9000", "bond=bond0:eth0:mode=802.3ad:9000", []],
+    ["bond=bond0:eth0::9000", "bond=bond0:eth0::900", ["network"]],
+    ["bond=bond0:eth0::9000", "bond=bond0:eth0,eth1", ["network"]],
+    ["bond=bond0:eth0::9000", "quiet", ["network"]],
     ["quiet", "quiet bond=bond0:eth0::9000", ["network"]],
     ["quiet", "bond=bond0:eth0::1500 quiet", []],
     ["quiet", "quiet talos.experimental.wipe=system", ["disks"]],

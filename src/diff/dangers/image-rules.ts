@@ -4,8 +4,8 @@ import { defaultKubernetes, describeDefaultKubernetes } from "../../talos/releas
 import type { MachineConfig } from "../../talos/tree/machine-config.ts";
 import { added, type ConfigRule, lost } from "./config-rule.ts";
 import type { DangerRule } from "./danger.ts";
+import { findChangedBondMtu, findChangedMtus } from "./find-changed-mtus.ts";
 import { findLostArguments } from "./find-lost-arguments.ts";
-import { findRaisedBondMtu, findRaisedMtus } from "./find-raised-mtus.ts";
 import type { ImagePair } from "./image-pair.ts";
 import { splitKernelArguments } from "./split-kernel-arguments.ts";
 import { valuesAt, type WatchedValue } from "./watched-value.ts";
@@ -22,11 +22,11 @@ export const installerPlace = "machine.install.image";
 export const installerRules: readonly (ConfigRule & ImageRule)[] = [
   {
     consent: "network",
-    change: "An MTU is raised",
+    change: "An MTU changes",
     reason:
-      "If a switch drops the larger packets, new connections between nodes hang, and the health checks can miss that. Test the switch first: between two other hosts on it that use the new MTU, run `ping -M do -s SIZE HOST`, where SIZE is the MTU minus 28 (8972 for 9000).",
-    find: findRaisedMtus,
-    findInUpgrade: ({ live, schematic }) => findRaisedBondMtu(live.schematic, schematic),
+      "If a switch or a link drops packets that are too large for it, connections hang, and the health checks can miss that. Before you lower an MTU, check that the pod network and the other hosts fit into it. Before you raise one, test the switch: between two other hosts on it that use the new MTU, run `ping -M do -s SIZE HOST`, where SIZE is the MTU minus 28 (8972 for 9000).",
+    find: findChangedMtus,
+    findInUpgrade: ({ live, schematic }) => findChangedBondMtu(live.schematic, schematic),
   },
   {
     consent: "disks",

@@ -12,7 +12,7 @@ import { splitKernelArguments } from "./split-kernel-arguments.ts";
 import { valuesAt, type WatchedValue } from "./watched-value.ts";
 
 interface Mtu extends Pick<WatchedValue, "text" | "origin"> {
-  /** NaN for a secret or an unresolved reference, so that any change of it counts as an increase. */
+  /** NaN for a secret or an unresolved reference, so that any change of its text counts. */
   readonly bytes: number;
 }
 
@@ -26,51 +26,49 @@ const ethernetDefault: Mtu = { text: "1500", bytes: 1500 };
 const wireguardDefault: Mtu = { text: "1420", bytes: 1420 };
 
 /**
- * Finds the links, routes and tunnels whose effective MTU increases.
+ * Finds the links, routes and tunnels whose effective MTU changes.
  *
- * For example, removing `mtu: 1500` from a VLAN is an increase if its parent has 9000. Adding a VLAN to that parent
+ * For example, removing `mtu: 1500` from a VLAN is a change if its parent has 9000. Adding a VLAN to that parent
  * isn't, because the parent already sends frames of that size.
  */
-export function findRaisedMtus({ live, desired }: ConfigPair): readonly WatchedValue[] {
+export function findChangedMtus({ live, desired }: ConfigPair): readonly WatchedValue[] {
   const changes = [
     ...compareLinks(listLinks(live), listLinks(desired)),
     { place: "KubeSpan", before: kubeSpanMtu(live) ?? wireguardDefault, after: kubeSpanMtu(desired) },
-    { place: "Flannel", before: flannelMtu(live) ?? ethernetDefault, after: flannelMtu(desired) },
+    { place: "Flannel", before: flannelMtu(live), after: flannelMtu(desired) },
   ];
 
-  const raised = changes.flatMap(({ place, before, after }) => {
-    // Test for "safe", not for "larger": every comparison with NaN is false, and an unknown MTU must be reported.
-    const isSafe = after === undefined || after.text === before.text || after.bytes <= before.bytes;
-    return isSafe ? [] : [{ text: "", place, origin: after.origin }];
+  const changed = changes.flatMap(({ place, before, after }) => {
+    const isSame = after === undefined || after.text === before.text || after.bytes === before.bytes;
+    return isSame ? [] : [{ text: "", place, origin: after.origin }];
   });
 
   const [oldBond, bond] = [live, desired].map((config) =>
     valuesAt(config, kernelArguments).find(({ text }) => findBond(text)),
   );
-  if (!raisesBondMtu(findBond(oldBond?.text), findBond(bond?.text))) return raised;
-  return [...raised, { text: "", place: "the kernel argument bond", origin: bond?.origin }];
+  if (!changesBondMtu(findBond(oldBond?.text), findBond(bond?.text))) return changed;
+  return [...changed, { text: "", place: "the kernel argument bond", origin: bond?.origin }];
 }
 
-/** Finds a higher MTU in the kernel arguments of a new schematic. */
-export function findRaisedBondMtu(live: Schematic | undefined, desired: Schematic | undefined): string | undefined {
+/** Finds a different MTU in the kernel arguments of a new schematic. */
+export function findChangedBondMtu(live: Schematic | undefined, desired: Schematic | undefined): string | undefined {
   const [oldBond, bond] = [live, desired].map((schematic) => findBond(schematic?.extraKernelArgs.join(" ")));
-  return desired && raisesBondMtu(oldBond, bond) ? "extraKernelArgs in the schematic" : undefined;
+  return desired && changesBondMtu(oldBond, bond) ? "extraKernelArgs in the schematic" : undefined;
 }
 
 const kernelArguments = "machine.install.extraKernelArgs.*";
 const findBond = (text = "") => splitKernelArguments(text).find((argument) => argument.startsWith("bond="));
 
 /**
- * Checks whether a kernel argument of the form `bond=NAME:PORTS:OPTIONS:MTU` raises the MTU.
+ * Checks whether a kernel argument of the form `bond=NAME:PORTS:OPTIONS:MTU` changes the MTU.
  * See Talos v1.14.0-rc.1, internal/app/machined/pkg/controllers/network/cmdline.go.
  */
-function raisesBondMtu(before = "", after = ""): boolean {
+function changesBondMtu(before = "", after = ""): boolean {
   const portsOf = (argument: string) => argument.split(":")[1];
   const bytesOf = (argument: string) => Number(argument.split(":")[3] || ethernetDefault.bytes);
   // The old MTU only shows that the old ports can carry jumbo frames.
-  const limit = portsOf(before) === portsOf(after) ? bytesOf(before) : Math.min(bytesOf(before), ethernetDefault.bytes);
-  const isSafe = before === after || bytesOf(after) <= limit;
-  return !isSafe;
+  const known = portsOf(before) === portsOf(after) ? bytesOf(before) : Math.min(bytesOf(before), ethernetDefault.bytes);
+  return before !== after && (bytesOf(after) !== bytesOf(before) || bytesOf(after) > known);
 }
 
 function compareLinks(live: Links, desired: Links): readonly MtuChange[] {
@@ -137,7 +135,7 @@ function pairLinks(live: LinkMtus, desired: LinkMtus): ReadonlyMap<MapNode, MapN
       unpaired.delete(old);
     }
   };
-  // Pair links with equal MTUs first. Otherwise two renamed links could be swapped, and one would look raised.
+  // Pair links with equal MTUs first. Otherwise two renamed links could be swapped, and both would look changed.
   pairRenamed((before, after) => before?.text === after.text);
   pairRenamed(() => true);
   return pairs;
@@ -190,9 +188,9 @@ function kubeSpanMtu(config: MachineConfig): Mtu | undefined {
   return flagOf(settings, "enabled") === false ? undefined : (mtuAt(settings) ?? wireguardDefault);
 }
 
-function flannelMtu(config: MachineConfig): Mtu | undefined {
+function flannelMtu(config: MachineConfig): Mtu {
   const [document] = valuesAt(config, "KubeFlannelCNIConfig:");
-  return document && (mtuAt(document.node, "backendMTU") ?? ethernetDefault);
+  return mtuAt(document?.node, "backendMTU") ?? ethernetDefault;
 }
 
 /**
