@@ -180,7 +180,7 @@ function sceneOptions({ cause, size, autoRevert, pool, hidden }: BadChange) {
   const cluster = pool ? poolOptions(pool, operations) : { nodes, settings: `    operations: { ${operations} }\n` };
   const live = hidden?.skill === "virtual-ip" ? { documents: virtualIp } : {};
   const options = { ...syncing(live, changes[cause.kind].desired), ...cluster };
-  // A patch release has no elections, so a leader's fault comes with a new flag.
+  // Not every change restarts the component, so a leader's fault comes with a new flag.
   const leader = leaders.find((name) => name === hidden?.skill);
   if (leader)
     options.desired = options.desired.replace(RegExp(`/${leader}:.*\n`), "$&    extraArgs: { new-flag: x }\n");

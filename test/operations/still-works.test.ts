@@ -225,10 +225,12 @@ describe("a controller manager that fails only as the leader", () => {
     { options: newFlag, command: "sync" },
     { options: syncing({}, { kubernetes: "v1.35.2" }), command: "upgrade-k8s" },
     { options: syncing({}, { kubernetes: "v1.35.2" }), command: "sync" },
+    { options: syncing({}, { kubernetes: "v1.34.2" }), command: "upgrade-k8s" },
+    { options: syncing({}, { kubernetes: "v1.34.2" }), command: "sync" },
   ])("gets no further than the first node with $command", async ({ options, command }) => {
     const reached = new Set<string>();
     const isBad = (one: WorldNode) =>
-      /new-flag|manager:v1\.35\.2/.test(String(one.config)) && !!reached.add(one.node.name);
+      /new-flag|manager:v1\.3[45]\.2/.test(String(one.config)) && !!reached.add(one.node.name);
     const { world, operate } = await lacking(options, "kube-controller-manager", isBad);
     const result = await operate(command);
 
@@ -239,11 +241,14 @@ describe("a controller manager that fails only as the leader", () => {
     expect([reached.size, world.nodes.filter(isBad)]).toEqual([1, []]);
   });
 
-  it.each(["sync", "upgrade-k8s"])("isn't looked for in a patch release by %s", async (command) => {
+  it.each(["sync", "upgrade-k8s"])("is looked for in a patch release by %s, like a scheduler", async (command) => {
     const { world, prepare, operate } = await operateScene({ ...syncing({}, { kubernetes: "v1.34.2" }), nodes: three });
 
-    expect((await prepare(command)).findings.map(({ code }) => code)).not.toContain("leader_election");
-    expect([outcomeOf(await operate(command)), writesIn(world, "elect ")]).toEqual(["succeeded", []]);
+    expect((await prepare(command)).findings.map(({ code }) => code)).toContain("leader_election");
+    expect(outcomeOf(await operate(command))).toBe("succeeded");
+    expect(new Set(writesIn(world, "elect "))).toEqual(
+      new Set(["elect kube-controller-manager", "elect kube-scheduler"]),
+    );
   });
 
   it("is looked for with elections that the plan lists, on the first node only", async () => {

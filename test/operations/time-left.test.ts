@@ -52,7 +52,7 @@ describe("a plan", () => {
 
   it("assumes that a control plane node takes longer for Kubernetes than a worker", async () => {
     const scene = await operateScene(syncing({}, { kubernetes: "v1.34.2" }));
-    expect((await scene.prepare("upgrade-k8s")).estimate).toEqual({ minutes: 3 * 4 + 1 });
+    expect((await scene.prepare("upgrade-k8s")).estimate).toEqual({ minutes: 3 * 4 + 1 + 2 });
   });
 
   it("has no estimate for work without a typical time", async () => {

@@ -4,16 +4,10 @@ import type { Node, OperationSettings } from "../../desired/cluster/cluster.ts";
 import type { Consents } from "../../health/intent.ts";
 import type { ElectedComponent, LeaderLease } from "../../health/probes.ts";
 import type { Component } from "../../talos/images/kubernetes-images.ts";
-import type { PlannedTask } from "../state/planned-task.ts";
 import type { Regression } from "./attribute-regressions.ts";
 import { acceptsAll } from "./obstacles.ts";
 
 const elected: readonly ElectedComponent[] = ["kube-controller-manager", "kube-scheduler"];
-
-/** Lists the restarted components that may work differently afterwards. A patch release keeps its flags and APIs. */
-export function listUnproven({ restarts = [], patched = [] }: PlannedTask): readonly Component[] {
-  return restarts.filter((component) => !patched.includes(component));
-}
 
 /**
  * Lists the restarted components that must become leader on the first changed node.

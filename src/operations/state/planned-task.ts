@@ -15,8 +15,6 @@ export interface PlannedTask {
   readonly restartsKubernetes?: boolean;
   /** The Kubernetes components whose config or image the task changes. */
   readonly restarts?: readonly Component[];
-  /** The components in `restarts` that keep their config and their minor version. */
-  readonly patched?: readonly Component[];
   /** The task affects nothing that is running, so the stabilization time is skipped. */
   readonly isInert?: boolean;
   /** Set if the config can cut the node off. Only in try mode does Talos then restore the previous config. */

@@ -38,12 +38,11 @@ import type { Round } from "../state/operation-record.ts";
 import type { PlannedTask } from "../state/planned-task.ts";
 import { desiredUpgrade } from "../upgrade/upgrade-target.ts";
 import { editedNames, listObjects } from "../upgrade-kubernetes/list-objects.ts";
-import { hasMinorOf } from "../upgrade-kubernetes/plan-kubernetes.ts";
 import { findKubernetesDrift } from "./find-kubernetes-drift.ts";
 import { type Forecast, forecastTasks, nameOf } from "./forecast-tasks.ts";
 import { gateInactiveEarlier, gateInactiveSync } from "./gate-inactive.ts";
 import { gateCanary, gateKubernetesRounds, gateStagedByOthers, gateTalosRounds, gateWindow } from "./gate-sync.ts";
-import { findDrift, imageIn, type NodeDrift, type NodeGoal, replacesStaged } from "./node-goal.ts";
+import { findDrift, type NodeDrift, type NodeGoal, replacesStaged } from "./node-goal.ts";
 import { nodesFirst, planRounds } from "./plan-rounds.ts";
 import { runRounds } from "./run-rounds.ts";
 import { sourceOfSync } from "./source-of-sync.ts";
@@ -290,12 +289,11 @@ function toRollouts(rounds: readonly Round[], forecasts: readonly Forecast[]): r
     const drifts = roundForecasts
       .map(({ drift }) => drift)
       .sort((a, b) => a.desired.node.role.localeCompare(b.desired.node.role));
-    const tasks = drifts.map(({ desired: { node }, current }) => {
+    const tasks = drifts.map(({ desired: { node } }) => {
       const intent = { node, disrupts: false, drains: false, leavesEtcd: false };
       const restarts = node.role === "controlplane" ? components : ["kubelet" as const];
-      const patched = restarts.filter((component) => hasMinorOf(imageIn(current, component), round.version));
       const summary = round.version;
-      return { intent, summary, unchanged: false, revertible: true, restartsKubernetes: true, restarts, patched };
+      return { intent, summary, unchanged: false, revertible: true, restartsKubernetes: true, restarts };
     });
     return { tasks, isKubernetes: true };
   });

@@ -98,17 +98,10 @@ export function planNode(
     summary: summarize(changed, notRunning, to.version),
     changes: changed.map(({ image }) => image),
     restarts: changed.map(({ component }) => component),
-    patched: changed.filter(({ current }) => hasMinorOf(current, to.version)).map(({ component }) => component),
     kubernetesName: kubernetesNode.name,
     targets,
     config,
   };
-}
-
-/** Checks whether an image is known to have the same minor version as a release. */
-export function hasMinorOf(image: string | undefined, version: string): boolean {
-  const minor = parseTalosVersion(versionOf(image) ?? "")?.minor;
-  return minor !== undefined && minor === parseTalosVersion(version)?.minor;
 }
 
 /** Parses the node's live config. @throws UserError `config_invalid` */

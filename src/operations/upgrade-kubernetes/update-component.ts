@@ -38,7 +38,6 @@ export function updateComponent(plan: KubernetesNodePlan, target: ComponentTarge
     summary: plan.summary,
     changes: [target.component, ...(plan.changes ?? [])],
     restarts: [target.component],
-    patched: plan.patched,
     unchanged: target.current === target.image,
     // The image of kube-proxy takes effect later, with the manifests.
     revertible: target.component !== "kube-proxy",

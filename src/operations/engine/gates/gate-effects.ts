@@ -6,7 +6,7 @@ import { describeMismatches } from "../../../health/effects/describe-mismatches.
 import type { Mismatch } from "../../../health/effects/mismatch.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import { effectTable } from "../../../talos/changes/effect-table.ts";
-import { findLeaders, listUnproven } from "../../rules/leader-election.ts";
+import { findLeaders } from "../../rules/leader-election.ts";
 import { baselineOf, type OperationRecord } from "../../state/operation-record.ts";
 import type { PlannedTask } from "../../state/planned-task.ts";
 import { changingTasks, type ExecutablePlan, type PlanInputs } from "../planning/executable-plan.ts";
@@ -31,7 +31,7 @@ export function gateElections(
   settings: OperationSettings,
   unfinished: OperationRecord | undefined,
 ): readonly GateFinding[] {
-  const planned = changingTasks(plan).flatMap(listUnproven);
+  const planned = changingTasks(plan).flatMap(({ restarts = [] }) => restarts);
   const inherited = unfinished?.nodes.flatMap((entry) => baselineOf(entry)?.mustLead ?? []) ?? [];
   const leaders = findLeaders([...planned, ...inherited], plan.nodes, settings, plan.intent.consents);
   if (leaders.length === 0) return [];

@@ -1,7 +1,7 @@
 /** Predicts how long an operation takes, and how many runs it needs. */
 
 import { listAwaitedRefreshes } from "../../rules/awaited-refreshes.ts";
-import { findLeaders, listUnproven } from "../../rules/leader-election.ts";
+import { findLeaders } from "../../rules/leader-election.ts";
 import { type ExpectedBatch, estimateTime, secondsOf, type TaskKind } from "../../state/estimate-time.ts";
 import { isDone } from "../../state/operation-record.ts";
 import type { PlannedTask } from "../../state/planned-task.ts";
@@ -49,7 +49,7 @@ function markElections(
   { cluster }: OperationSpec,
 ): readonly ExpectedBatch[] {
   const needsElections = (task: PlannedTask) =>
-    !task.unchanged && findLeaders(listUnproven(task), nodes, cluster.operations, intent.consents).length > 0;
+    !task.unchanged && findLeaders(task.restarts, nodes, cluster.operations, intent.consents).length > 0;
 
   const marked = [...batches];
   for (const { tasks, isKubernetes } of rollouts) {

@@ -11,7 +11,7 @@ import type { MachineConfig } from "../../../talos/tree/machine-config.ts";
 import type { Execution } from "../../execution/execution.ts";
 import type { NodeTask } from "../../execution/node-task.ts";
 import { sampleMs } from "../../execution/poll.ts";
-import { findLeaders, freeAfterSeconds, listUnproven } from "../../rules/leader-election.ts";
+import { findLeaders, freeAfterSeconds } from "../../rules/leader-election.ts";
 
 /**
  * Lists the components that must become leader after the task. Call this before the node changes.
@@ -25,7 +25,7 @@ export async function readCandidates(
   execution: Execution,
 ): Promise<readonly ElectedComponent[]> {
   const { nodes, cluster, intent } = execution;
-  const restarted = findLeaders(listUnproven(task), nodes, cluster.operations, intent.consents);
+  const restarted = findLeaders(task.restarts, nodes, cluster.operations, intent.consents);
   if (restarted.length === 0) return [];
 
   const config = live && parseLiveConfig(task.intent.node, live).config;
