@@ -19,7 +19,7 @@ export function guardsCordon({ probe }: ProbeTarget, mayFillUp: boolean): boolea
 }
 
 export interface CordonFacts {
-  /** The pods that can't be scheduled. They may only be able to run on this node. */
+  /** The pods that can't be scheduled, and have no ready replica. They may only be able to run on this node. */
   readonly waiting: readonly KubernetesPod[];
   /** Unrelated causes have had time to clear, such as a restarting webhook that the drain evicted. */
   readonly hasWaited: boolean;
@@ -44,6 +44,18 @@ export function keepsCordon({ kind, pod, probe }: Regression, { waiting, hasWait
   if (pod === undefined) return true;
   // The failing pod may depend on a pending pod, which can only start after the uncordon.
   return isNetworkAgent(pod) ? !waiting.some(mayServeNetwork) : waiting.length === 0;
+}
+
+/**
+ * Checks whether another pod already does a pending pod's work, so that nothing has to wait for the pending pod.
+ *
+ * For example, the two replicas of Cilium's operator avoid each other. With two nodes, one replica is pending during
+ * every drain, while the other serves the agents. Pods of a StatefulSet don't count, because each has its own identity.
+ */
+export function hasReadyReplica(pending: KubernetesPod, pods: readonly KubernetesPod[]): boolean {
+  const programOf = ({ namespace, owner, images }: KubernetesPod) => JSON.stringify([namespace, owner, images]);
+  if (pending.owner !== "ReplicaSet") return false;
+  return pods.some((pod) => pod.ready && !pod.deleting && programOf(pod) === programOf(pending));
 }
 
 /**

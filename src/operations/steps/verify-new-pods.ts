@@ -2,12 +2,13 @@
 
 import { noNode, podsOn } from "../../health/kubernetes-objects.ts";
 import { takesRoom } from "../../health/node-probes/pod-limit.ts";
-import type { NodeFacts } from "../../health/observation.ts";
+import type { KubernetesPod, NodeFacts } from "../../health/observation.ts";
 import { observeWithRetry } from "../../health/observe-cluster.ts";
 import { hasOtherHost } from "../../health/pod-hosts.ts";
+import { ignoreKubernetesError } from "../../shared/errors.ts";
 import type { Execution } from "../execution/execution.ts";
 import type { NodeView } from "../execution/node-task.ts";
-import { graceMs, guardsCordon, keepsCordon } from "../rules/keep-cordon.ts";
+import { graceMs, guardsCordon, hasReadyReplica, keepsCordon } from "../rules/keep-cordon.ts";
 import { hasOurCordon } from "../rules/rollout-scope.ts";
 import { mayHaveRebooted } from "../state/node-attempt.ts";
 import { baselineOf } from "../state/operation-record.ts";
@@ -48,7 +49,7 @@ async function hasBacklog({ kubernetesName: node }: NodeFacts, { ports, signal }
  * it for a grace period, which starts again after each definite failure.
  */
 function watchBoot({ node }: NodeView, mayFillUp: boolean, execution: Execution): FindRegressions {
-  const { journal, ports, cluster, clock, signal } = execution;
+  const { journal, cluster, clock } = execution;
   const findRegressions = watchRegressions(node, baselineOf(journal.entry(node.name)), execution, {
     isWanted: (probeTarget) => guardsCordon(probeTarget, mayFillUp),
   });
@@ -59,8 +60,8 @@ function watchBoot({ node }: NodeView, mayFillUp: boolean, execution: Execution)
     const regressions = await findRegressions(facts);
     if (regressions.length === 0) return [];
 
-    const reading = await ports.probes.kubernetes.observe({ signal, node: facts.kubernetesName, podsOn: [noNode] });
-    const waiting = podsOn(noNode, reading).filter(({ trouble }) => trouble === "no-node");
+    // Only a failing pod can depend on a pending one.
+    const waiting = regressions.some(({ pod }) => pod) ? await listWaiting(facts, execution) : [];
     const staysCordoned = ({ hasWaited }: { readonly hasWaited: boolean }) =>
       regressions.some((regression) => keepsCordon(regression, { waiting, hasWaited }));
 
@@ -75,4 +76,16 @@ function watchBoot({ node }: NodeView, mayFillUp: boolean, execution: Execution)
     const hasWaited = clock.now() - inconclusiveSince >= graceMs(definiteForMs, cluster.operations);
     return staysCordoned({ hasWaited }) ? regressions : [];
   };
+}
+
+/** Lists the pods that are known to be unschedulable, and to have no ready replica. */
+async function listWaiting(facts: NodeFacts, { ports, signal }: Execution): Promise<readonly KubernetesPod[]> {
+  const { kubernetes } = ports.probes;
+  const reading = await kubernetes.observe({ signal, node: facts.kubernetesName, podsOn: [noNode] });
+  const pending = podsOn(noNode, reading).filter(({ trouble }) => trouble === "no-node");
+  if (pending.length === 0) return [];
+
+  const namespaces = [...new Set(pending.map(({ namespace }) => namespace))];
+  const pods = await kubernetes.podsIn(namespaces, { signal }).catch(ignoreKubernetesError);
+  return pods === undefined ? [] : pending.filter((pod) => !hasReadyReplica(pod, pods));
 }
