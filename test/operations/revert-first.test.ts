@@ -260,6 +260,16 @@ describe("the revert of an MTU", () => {
     expect((await inspect(scene)).findings.map(({ code }) => code)).toEqual(codes);
   });
 
+  it("needs no consent, unlike a third value", async () => {
+    const { prepare, commit } = await failedMtu();
+    const codes = async () => (await prepare("sync")).findings.map(({ code }) => code);
+
+    commit();
+    expect(await codes()).not.toContain("dangerous_change");
+    commit({ documents: jumboFrames.replace("9000", "900") });
+    expect(await codes()).toContain("dangerous_change");
+  });
+
   it("gets in from Git before that reboot, and asks for it again", async () => {
     const scene = await failedMtu();
     const { operate, commit, jumbo } = scene;

@@ -14,6 +14,8 @@ export interface DangerRule {
   /** Describes the change, as a sentence without a final period. */
   readonly change: string;
   readonly reason: string;
+  /** The risk is only that the new value is untested, so the revert of a failed change needs no consent. */
+  readonly isSafeToRevert?: true;
   /** A worker that keeps the old value can lose its connection to the cluster. */
   readonly strandsWorkers?: true;
   /** The event that activates the change. Set if `reason` mentions the delay, so an offline diff doesn't repeat it. */

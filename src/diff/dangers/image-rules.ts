@@ -25,6 +25,7 @@ export const installerRules: readonly (ConfigRule & ImageRule)[] = [
     change: "An MTU changes",
     reason:
       "If a switch or a link drops packets that are too large for it, connections hang, and the health checks can miss that. Before you lower an MTU, check that the pod network and the other hosts fit into it. Before you raise one, test the switch: between two other hosts on it that use the new MTU, run `ping -M do -s SIZE HOST`, where SIZE is the MTU minus 28 (8972 for 9000).",
+    isSafeToRevert: true,
     find: findChangedMtus,
     findInUpgrade: ({ live, schematic }) => findChangedBondMtu(live.schematic, schematic),
   },

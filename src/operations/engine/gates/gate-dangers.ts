@@ -3,6 +3,7 @@
 import pMap from "p-map";
 import type { Node } from "../../../desired/cluster/cluster.ts";
 import { nodeConcurrency } from "../../../desired/layouts/desire-nodes.ts";
+import { revertedConfig } from "../../../diff/changed-values.ts";
 import { parseLiveConfig } from "../../../diff/compare-node.ts";
 import type { Danger, DangerRule } from "../../../diff/dangers/danger.ts";
 import { findDangers } from "../../../diff/dangers/find-dangers.ts";
@@ -139,9 +140,18 @@ async function readRisks(
   const install = { image, schematic, schematicProblem, architectures, isImageFromCommand: isFromCommand };
   const change = { ...install, config: newConfig, bootConfig, earlyConfig };
   const context = { keys: desired?.keys, trusted: desired?.trusted, factory: new URL(revision.cluster.factory).host };
-  const { dangers, ...others } = findDangers(node, { ...reading.live, config: active }, { ...change, ...context });
+  const findFrom = (config: MachineConfig) => findDangers(node, { ...reading.live, config }, { ...change, ...context });
+  const { dangers, ...others } = findFrom(active);
+
+  // For example, `mtu: 9000` has failed. A return to 1500 needs no consent, but a change to 4000 does.
+  const reverted = newConfig && plan.failedChange && revertedConfig(active, newConfig, plan.failedChange.hashes);
+  const beyondRevert = reverted ? findFrom(reverted).dangers : dangers;
+  const needsConsent = ({ rule }: Danger) => !rule.isSafeToRevert || beyondRevert.some((other) => other.rule === rule);
   return {
-    dangers: [...dangers, ...(await findUnreadableConfig(bootConfig, reading.live, target?.version))],
+    dangers: [
+      ...dangers.filter(needsConsent),
+      ...(await findUnreadableConfig(bootConfig, reading.live, target?.version)),
+    ],
     ...others,
   };
 }
