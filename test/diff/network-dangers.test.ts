@@ -19,6 +19,32 @@ function consentsFor(before: string, after: string, hostname = "m1") {
   return findConfigDangers("worker", pair).map(({ rule }) => rule.consent);
 }
 
+describe("findConfigDangers() for time servers", () => {
+  const ntp = (servers: string) => doc("TimeSync", `ntp: {servers: [${servers}]}`);
+  const nts = (servers: string, more = "") => doc("TimeSync", `ntp: {useNTS: yes, servers: [${servers}]}, ${more}`);
+
+  test.each([
+    ["a first NTS server", "", nts("a.test")],
+    ["another NTS server", nts("a.test"), nts("b.test")],
+    ["a misspelled default server", nts("time.cloudflare.com"), nts("time.cloudfare.com")],
+    ["NTS for the same server", ntp("a.test"), nts("a.test")],
+    ["time sync that is enabled again", nts("a.test", "enabled: false"), nts("a.test")],
+    ["the removal of the server that may work", nts("time.cloudflare.com, a.test"), nts("a.test")],
+  ])("requires consent for %s", (_, live, desired) => {
+    expect(consentsFor(live, desired)).toEqual(["boot"]);
+  });
+
+  test.each([
+    ["the default server with NTS", ntp("a.test"), nts("time.cloudflare.com")],
+    ["a return to the defaults", nts("a.test"), ""],
+    ["a return to plain NTP", nts("a.test"), ntp("b.test")],
+    ["another order", nts("a.test, b.test"), nts("b.test, a.test")],
+    ["a server that isn't used", "", nts("a.test", "enabled: false")],
+  ])("accepts %s", (_, live, desired) => {
+    expect(consentsFor(live, desired)).toEqual([]);
+  });
+});
+
 describe("findConfigDangers() for an MTU", () => {
   const named = doc("Hostname", "hostname: m1");
   const jumbo = "mtu: 9000";

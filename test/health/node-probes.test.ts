@@ -33,6 +33,20 @@ it.each([
   expect(failed.map(({ node, severity }) => `${node} ${severity}`)).toEqual(found);
 });
 
+it.each([
+  { server: "time.cloudflare.com", code: "probe_failed" },
+  { server: "nts.example.com", code: "probe_not_run" },
+])("an unreachable $server with NTS gives $code", async ({ server, code }) => {
+  const { world, request } = await operateScene(syncing({}, {}));
+  world.work.lacks = ({ node }, skill) => skill === "time" && node.name === "m2";
+  world.work.timeOf = () => ({ timeServers: [server], useNTS: true });
+
+  const { access } = portsOf(world, world.process("laptop"), {});
+  const ports = { openAccess: async () => access, redactor: createRedactor(), now: 0 };
+  const command = { ...request("sync"), selectors: ["all"], runsChecks: true };
+  expect((await inspectCluster(command, ports, new AbortController())).findings).toMatchObject([{ code }]);
+});
+
 it("a virtual IP without a holder makes the cluster unhealthy", async () => {
   const report = await healthWithout("virtual-ip", ["m1", "m2", "m3"]);
   const text = renderHealthTerminal(report, { color: false, width: 200 });

@@ -1,4 +1,6 @@
 /** Rules for changes that can lose data or break the next boot. config-rule.ts explains `lost`, `at` etc. */
+
+import { defaultTimeServer } from "../../talos/time-servers.ts";
 import { scalarAt } from "../../talos/tree/config-node.ts";
 import type { MachineConfig } from "../../talos/tree/machine-config.ts";
 import { hasProposal } from "../limit-guesses.ts";
@@ -80,7 +82,36 @@ export const machineRules: readonly ConfigRule[] = [
     reason: "After the next install, a legacy BIOS won't find a bootable disk.",
     find: lost(readMatching(/^true$/, "machine.install.legacyBIOSSupport")),
   },
+  {
+    consent: "boot",
+    change: "The time servers that use NTS change",
+    reason:
+      "Talos can't test an NTS server, and a node that gets no time doesn't start etcd or the kubelet at its next boot. Check each name, and that the nodes can reach its TCP port 4460.",
+    isSafeToRevert: true,
+    find: findUntestedTimeServers,
+  },
 ];
+
+/**
+ * Finds new NTS servers, and removed ones that may have been the only ones to work. The default server has a probe.
+ *
+ * Talos stays "synced" when its servers change, and its API only sends plain NTP queries.
+ * See Talos v1.14.0-rc.1, internal/app/machined/pkg/controllers/time/sync.go.
+ */
+function findUntestedTimeServers(pair: ConfigPair): readonly WatchedValue[] {
+  const isDefault = ({ text }: WatchedValue) => text === defaultTimeServer;
+  const desired = ntsServers(pair.desired);
+  if (desired.length === 0) return [];
+
+  const untested = added(ntsServers)(pair).filter((server) => !isDefault(server));
+  return untested.length > 0 || desired.some(isDefault) ? untested : lost(ntsServers)(pair);
+}
+
+function ntsServers(config: MachineConfig): readonly WatchedValue[] {
+  const isEnabled = !hasValue(config, "false", "TimeSyncConfig:enabled");
+  const usesNts = isEnabled && hasValue(config, "true", "TimeSyncConfig:ntp.useNTS");
+  return usesNts ? valuesAt(config, "TimeSyncConfig:ntp.servers.*") : [];
+}
 
 /** Identifies a document by its place, which is its kind and its name in Git. */
 const identify = ({ place, origin }: FoundValue): WatchedValue => ({ text: place, place, origin });

@@ -2,7 +2,8 @@
 
 import * as z from "zod/mini";
 import { parseImageReference } from "../../talos/images/image-reference.ts";
-import { readResources } from "../effects/mismatch.ts";
+import { defaultTimeServer } from "../../talos/time-servers.ts";
+import { type MismatchSource, readResources } from "../effects/mismatch.ts";
 import type { KubernetesPod } from "../observation.ts";
 import { listMirrorUrls } from "./mirrors.ts";
 import { type Probe, type ProbeSource, toOutcome } from "./probe.ts";
@@ -84,7 +85,8 @@ const serversSchema = z.object({ timeServers: z.nullish(z.array(z.string())), us
  * Queries the node's time servers, because Talos keeps reporting "synced" after it has lost them.
  * See Talos v1.13.9, internal/app/machined/pkg/controllers/time/sync.go.
  *
- * NTS servers can't be queried. The probe notes that but passes, so that a change to other servers is still tested.
+ * The query is plain NTP, which an NTS server may ignore. Only the default server is known to answer both. With other
+ * NTS servers, the probe notes that but passes, so that a change back to plain NTP is still tested.
  */
 export const time: Probe = {
   topic: "time servers",
@@ -95,15 +97,21 @@ export const time: Probe = {
   describeProbeFailure: () => "none of its time servers is reachable",
   test: async (source) => {
     const { node, nodes, signal } = source;
-    const [[sync], [status]] = await Promise.all([
+    const [[sync], { servers, usesNts }] = await Promise.all([
       readResources(source, "runtime/TimeStatuses.v1alpha1.talos.dev", syncSchema),
-      readResources(source, "network/TimeServerStatuses.net.talos.dev", serversSchema),
+      readTimeServers(source),
     ]);
-    const servers = status?.spec.timeServers ?? [];
     if (servers.length === 0 || sync?.spec.syncDisabled) return { state: "works" };
-    if (status?.spec.useNTS) return { state: "works", whyUntested: "Talos has no API for querying an NTS server" };
+    if (usesNts && servers.some((server) => server !== defaultTimeServer))
+      return { state: "works", whyUntested: "Talos has no API for querying an NTS server" };
 
     const answers = await Promise.all(servers.map((server) => nodes.reachesTimeServer(node, server, { signal })));
     return toOutcome(answers.includes(true));
   },
 };
+
+/** Reads the time servers that a node uses, which can also come from DHCP or the platform. */
+export async function readTimeServers(source: Pick<MismatchSource, "node" | "nodes" | "signal">) {
+  const [status] = await readResources(source, "network/TimeServerStatuses.net.talos.dev", serversSchema);
+  return { servers: status?.spec.timeServers ?? [], usesNts: status?.spec.useNTS === true };
+}

@@ -55,6 +55,8 @@ export class NodeWork {
   /** The key of the taint on a tainted node. */
   taintKey = "dedicated";
   /** The pods that no node can take. */
+  /** The spec of a node's TimeServerStatus. */
+  timeOf: (one: WorldNode) => object = () => ({ timeServers: ["time.example.com"] });
   waitingPods: () => readonly KubernetesPod[] = () => this.#world.apps.waiting;
   readonly #world: World;
   readonly #terms = new Map<ElectedComponent, Term>();
@@ -100,7 +102,7 @@ export class NodeWork {
 
   resourcesOf(one: WorldNode, type: string): readonly TalosResource[] {
     const resource = (id: string, spec: object) => [{ id, version: 1, createdAt: 0, updatedAt: 0, spec }];
-    if (type.startsWith("TimeServerStatuses")) return resource("timeservers", { timeServers: ["time.example.com"] });
+    if (type.startsWith("TimeServerStatuses")) return resource("timeservers", this.timeOf(one));
 
     const ip = /^(OperatorSpecs|LinkStatuses)/.test(type) ? this.#candidacyOf(one) : undefined;
     return ip === undefined ? [] : resource("eth0", { linkName: "eth0", vip: { ip }, operationalState: "up" });
