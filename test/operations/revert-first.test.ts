@@ -237,12 +237,12 @@ describe("the revert of an MTU", () => {
     expect(scene.failure).toMatchObject({
       code: "canary_not_reverted",
       message: expect.stringMatching(/rollback of m3 isn't in effect.* MTU .* still applied to m2/),
-      hint: expect.stringMatching(/^Run `reboot m3`/),
+      hint: expect.stringMatching(/^Run `reboot m3`.* `sync --allow network`/),
     });
     expect((await inspect(scene)).findings.map(({ code }) => code)).toContain("revert_needs_reboot");
 
     scene.commit();
-    const outcomes = [await scene.operate("reboot m3"), await scene.operate("sync")].map(outcomeOf);
+    const outcomes = [await scene.operate("reboot m3"), await scene.operate("sync --allow network")].map(outcomeOf);
     expect([outcomes, scene.jumbo()]).toEqual([["succeeded", "succeeded"], []]);
   });
 

@@ -118,7 +118,7 @@ function gateStranded(dangers: readonly Danger[], { absences }: PlanInputs): rea
 async function readRisks(
   { node, target }: NodeIntent,
   plan: ExecutablePlan,
-  { bound, revision }: PlanInputs,
+  { bound, revision, failedValues }: PlanInputs,
   { access }: PreparePorts,
   architecturesOf: (image: string) => Promise<readonly string[] | undefined>,
 ) {
@@ -144,7 +144,7 @@ async function readRisks(
   const { dangers, ...others } = findFrom(active);
 
   // For example, `mtu: 9000` has failed. A return to 1500 needs no consent, but a change to 4000 does.
-  const reverted = newConfig && plan.failedChange && revertedConfig(active, newConfig, plan.failedChange.hashes);
+  const reverted = newConfig && failedValues && revertedConfig(active, newConfig, failedValues);
   const beyondRevert = reverted ? findFrom(reverted).dangers : dangers;
   const needsConsent = ({ rule }: Danger) => !rule.isSafeToRevert || beyondRevert.some((other) => other.rule === rule);
   return {

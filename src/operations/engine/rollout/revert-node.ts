@@ -155,9 +155,13 @@ export async function findPendingRebootError(revert: Revert, execution: Executio
   // The node needs its reboot in any case, but what the rest of the config has broken can recover now.
   await verifyRevert(revert.task, execution).catch(ignoreUserError);
   const { message, hint } = describePendingReboot(node.name, pending);
+  // The reboot replaces this operation, so the sync no longer recognizes the revert, which would need no consent.
+  const sync = execution.intent.consents.allow?.includes("network")
+    ? "`sync --allow network`, which accepts that the network settings of the other nodes change back"
+    : "`sync`";
   return new UserError(`${revert.failure}. ${message}. ${describeStop(revert, execution)}`, {
     code: "canary_not_reverted",
-    hint: `${hint} Then revert the commit, and run \`sync\`.`,
+    hint: `${hint} Then revert the commit, and run ${sync}.`,
     log: revert.log,
   });
 }
