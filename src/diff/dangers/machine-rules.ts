@@ -99,7 +99,8 @@ export const machineRules: readonly ConfigRule[] = [
  * See Talos v1.14.0-rc.1, internal/app/machined/pkg/controllers/time/sync.go.
  */
 function findUntestedTimeServers(pair: ConfigPair): readonly WatchedValue[] {
-  const isDefault = ({ text }: WatchedValue) => text === defaultTimeServer;
+  // A secret never counts as the default, so that the result doesn't reveal its value.
+  const isDefault = ({ node }: WatchedValue) => node?.kind === "scalar" && node.value === defaultTimeServer;
   const desired = ntsServers(pair.desired);
   if (desired.length === 0) return [];
 
