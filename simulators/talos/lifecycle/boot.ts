@@ -184,14 +184,14 @@ function startPhase(machine: Machine): Phase {
     ms: machine.timing.startMs,
     begin: () => {
       if (!isAtLeast(machine.profile, "1.13")) startApi(machine);
-      const waiting = machine.kubeletSpec === undefined ? ["etcd", "kubelet"] : ["etcd"];
+      const waiting = canStartKubelet(machine) ? ["etcd"] : ["etcd", "kubelet"];
       const checked = lateServices(machine).filter((id) => !waiting.includes(id));
       for (const id of checked) machine.setService(id, "Starting");
       if (needsEtcd) machine.setService("etcd", "Preparing");
       if (waiting.includes("kubelet")) startKubeletLater(machine);
       // The image is pulled before the process starts.
       machine.later(machine.timing.startMs / 2, () => {
-        machine.etcdEnabled = needsEtcd;
+        if (needsEtcd) enableEtcdWithTime(machine);
         for (const id of checked) machine.setService(id, "Running", true);
         machine.changed();
       });
@@ -203,12 +203,27 @@ function startPhase(machine: Machine): Phase {
   });
 }
 
-/** The kubelet waits for its KubeletSpec. It never gets one while a controller refuses its settings. */
+/** etcd and the kubelet wait for time sync. See Talos v1.13.9, internal/app/machined/pkg/system/services. */
+const hasTime = (machine: Machine) => !machine.faults.has("time-not-synced");
+
+/** The kubelet also waits for its KubeletSpec. It never gets one while a controller refuses its settings. */
+const canStartKubelet = (machine: Machine) => hasTime(machine) && machine.kubeletSpec !== undefined;
+
+function enableEtcdWithTime(machine: Machine): void {
+  machine.etcdEnabled = hasTime(machine);
+  if (machine.etcdEnabled) return;
+
+  machine.later(1000, () => {
+    enableEtcdWithTime(machine);
+    if (machine.etcdEnabled) machine.changed();
+  });
+}
+
 function startKubeletLater(machine: Machine): void {
   machine.setService("kubelet", "Initialized");
   const stop = machine.onChange(() => {
     const isBooting = machine.power === "on" && machine.stage === "booting";
-    if (isBooting && machine.kubeletSpec === undefined) return;
+    if (isBooting && !canStartKubelet(machine)) return;
 
     stop();
     if (!isBooting) return;

@@ -16,7 +16,7 @@ export type MachineFault =
   | { readonly kind: "pull-fails" }
   /** Unlike `pull-fails`, this is a definite answer from the registry. */
   | { readonly kind: "pull-denied" }
-  /** No time server answers, so Bootstrap is refused. */
+  /** No time server answers, so Bootstrap is refused, and a boot starts neither etcd nor the kubelet. */
   | { readonly kind: "time-not-synced" }
   /** The kubelet works, but Talos can't ask it about the static pods, as with an unapproved serving certificate. */
   | { readonly kind: "kubelet-unreadable" }

@@ -82,6 +82,24 @@ describe("a machine fault:", () => {
     expect(machine.isUp).toBe(true);
   });
 
+  test("time-not-synced holds a boot until it is repaired", async () => {
+    const clock = new ManualClock();
+    const cluster = await startFreeCluster({ nodes: [{ name: "talos-m01", role: "controlplane" }], clock });
+    const node = cluster.node("talos-m01");
+    await openTalosApi(cluster).machine.reboot({});
+    await node.setFault({ kind: "time-not-synced" });
+
+    clock.advance(600_000);
+    expect([node.machine.stage, node.machine.kubeletRunning, node.machine.etcdEnabled]).toEqual([
+      "booting",
+      false,
+      false,
+    ]);
+    node.repair("time-not-synced");
+    clock.advance(120_000);
+    expect(node.machine.isUp).toBe(true);
+  });
+
   test("not-ready keeps a condition unmet", async () => {
     const cluster = await startFreeCluster();
     const node = cluster.node("talos-w01");
