@@ -1,6 +1,6 @@
 import type { ExecutionResult } from "../execution/execution.ts";
 import type { Journal } from "../execution/journal.ts";
-import { hasRecordedCordon, isUnfinishedAfterCordon } from "../state/node-attempt.ts";
+import { hasRecordedCordon, isUnfinishedAfterCordon, mayBeCordoned } from "../state/node-attempt.ts";
 import { isFinal, type Reason } from "../state/operation.ts";
 import { hasUnverifiedChange, type NodeRecord, namesWithFault, waitingCode } from "../state/operation-record.ts";
 import { gitRevertHint, withRevertHint } from "../state/revert-hint.ts";
@@ -10,13 +10,13 @@ export function completeReason(result: ExecutionResult, journal: Journal): Reaso
   const { state, reason } = result;
   if (reason === undefined) return undefined;
 
-  // A paused operation never leaves a node cordoned.
-  const described = state === "paused" ? reason : withCordons(reason, journal);
-  return withRevertAdvice(described, result, journal);
+  // A pause normally removes the cordons, so it only mentions those that are left.
+  const cordoned = journal.nodes().filter(state === "paused" ? mayBeCordoned : isUnfinishedAfterCordon);
+  return withRevertAdvice(withCordons(reason, cordoned, journal), result, journal);
 }
 
 /** Appends each node's cordon state to a reason. Uses the journal, because Kubernetes may be unreachable. */
-function withCordons(reason: Reason, journal: Journal): Reason {
+function withCordons(reason: Reason, cordoned: readonly NodeRecord[], journal: Journal): Reason {
   const describe = ({ name }: NodeRecord): readonly string[] => {
     const writes = journal.writesOn(name);
     const last = writes.findLast(({ step }) => step === "cordon" || step === "uncordon");
@@ -26,7 +26,6 @@ function withCordons(reason: Reason, journal: Journal): Reason {
     return writes.some(({ step }) => step === "revert") ? [] : [`${name} is uncordoned`];
   };
 
-  const cordoned = journal.nodes().filter(isUnfinishedAfterCordon);
   return { ...reason, message: [reason.message, ...cordoned.flatMap(describe)].join(". ") };
 }
 

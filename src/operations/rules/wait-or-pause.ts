@@ -1,7 +1,8 @@
-/** Turns a wait that times out into a pause. A paused operation never leaves a node cordoned. */
+/** Turns a wait that times out into a pause. A pause removes our cordons, except from a node that is still booting. */
 
 import type { HealthCheck, OperationSettings } from "../../desired/cluster/cluster.ts";
 import { isBuiltIn } from "../../health/gates/check-failure.ts";
+import { waitsForTime } from "../../health/node-symptoms.ts";
 import { revertHint } from "../../health/repair.ts";
 import type { ErrorCode } from "../../shared/errors.ts";
 import { isUnfinishedAfterCordon, mayBeCordoned } from "../state/node-attempt.ts";
@@ -54,9 +55,14 @@ export function waitUncordoned(waits: readonly Wait[], scope: RolloutScope, now:
 }
 
 function uncordonAll(scope: RolloutScope): Decision | undefined {
-  const cordoned = idleNodes(scope).filter((node) => node.hasCordon && isReachable(node));
+  const cordoned = idleNodes(scope).filter((node) => node.hasCordon && isReachable(node) && !awaitsTime(node, scope));
   const actions = cordoned.map(({ name }) => ({ kind: "uncordon" as const, node: name }));
   return actions.length === 0 ? undefined : { kind: "start", actions };
+}
+
+/** Checks for a node whose boot was held up by time sync. It keeps its cordon, because no pod has run with its change. */
+function awaitsTime({ name }: RolloutNode, { state }: RolloutScope): boolean {
+  return state.failures.get(name)?.symptoms?.some(waitsForTime) === true;
 }
 
 /** Blames the changes that were made since the checks last passed. */
@@ -110,7 +116,7 @@ export function pause(cause: Reason, scope: RolloutScope, awaited?: HealthCheck)
 
   // Any other pause, such as for a maintenance window, ends without a user's decision.
   const reason = cause.code === waitingCode ? withFailingChecks(cause, scope.state, awaited) : cause;
-  const nodes = [...scope.nodes.values()];
+  const nodes = [...scope.nodes.values()].filter((node) => !awaitsTime(node, scope));
   if (scope.state.cluster.kubernetes.kind !== "read") {
     const possiblyCordoned = nodes.filter((node) => mayHaveCordon(node, scope));
     return pauseOrStop(reason, possiblyCordoned, "kubernetes_unreachable");

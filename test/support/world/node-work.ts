@@ -54,9 +54,11 @@ export class NodeWork {
     node.role === "controlplane" && this.#world.members.size === 1 && this.#world.nodes.length > 1;
   /** The key of the taint on a tainted node. */
   taintKey = "dedicated";
-  /** The pods that no node can take. */
   /** The spec of a node's TimeServerStatus. */
   timeOf: (one: WorldNode) => object = () => ({ timeServers: ["time.example.com"] });
+  /** The node stays in its boot, because it has no time. */
+  waitsForTime: (one: WorldNode) => boolean = () => false;
+  /** The pods that no node can take. */
   waitingPods: () => readonly KubernetesPod[] = () => this.#world.apps.waiting;
   readonly #world: World;
   readonly #terms = new Map<ElectedComponent, Term>();

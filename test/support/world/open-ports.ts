@@ -141,7 +141,7 @@ export function openPorts(world: World, process: Process): WorldPorts {
       endpointsOf: () => read(() => ({ own: [], hasUnreachable: false })),
       acceptsConnection: ({ name }) => read(() => !world.isCutOff(name)),
       reachesNameserver: can("names"),
-      reachesTimeServer: can("time"),
+      reachesTimeServer: async (node, server) => (await can("time")(node)) && !server.includes("no-such"),
       reachesRegistry: can("registry"),
       isNotFound: (url) => read(() => url.includes("no-such")),
       manifests: (node) => read(() => world.manifestsOf(world.at(node.name))),
@@ -242,6 +242,11 @@ function observe(world: World, node: Node): NodeReading {
   return { kind: "read", facts: factsOf(world, one) };
 }
 
+function describeTimeWait(world: World, one: WorldNode): Partial<NodeFacts> {
+  if (!world.work.waitsForTime(one)) return {};
+  return { stage: "booting", ready: false, unmetConditions: [{ name: "time", reason: "" }] };
+}
+
 function factsOf(world: World, one: WorldNode): NodeFacts {
   const isRunning = one.phase === "running";
   const isMember = world.healthy.includes(one.memberId ?? "") && isRunning && world.hasQuorum;
@@ -277,6 +282,7 @@ function factsOf(world: World, one: WorldNode): NodeFacts {
       manifestVersion: settingsOf(one.config, pod.name),
     })),
     unmetConditions: [],
+    ...describeTimeWait(world, one),
     bootTime: one.bootTime,
     services: [
       {

@@ -7,19 +7,20 @@ import { findUnhealthy } from "../../execution/unhealthy-node.ts";
 import { obstacleOfSymptoms } from "../../rules/classify-failure.ts";
 import { describePendingReboot, pendingReboot } from "../../state/pending-reboot.ts";
 import { readFailureLog } from "../../steps/read-failure-log.ts";
+import { findTimeOutage } from "./find-time-outage.ts";
 
 const stillUnhealthyHint =
   "The node had this problem before the change. If other damaged nodes are the cause, run `<command>` to repair them. " +
   "To proceed without this node, at the risk of spreading a faulty config, run `<command> --allow unhealthy-nodes`.";
 
 /** Rethrows the error. If the node is unhealthy, adds a hint and the log of the failed component. */
-export async function rethrowWithDiagnosis(
-  error: unknown,
-  context: NodeContext,
-  { journal, isPublished }: Execution,
-): Promise<never> {
+export async function rethrowWithDiagnosis(error: unknown, context: NodeContext, execution: Execution): Promise<never> {
+  const { journal, isPublished } = execution;
   const symptoms = findUnhealthy(error)?.symptoms;
   if (symptoms === undefined || !(error instanceof UserError) || context.signal.aborted) throw error;
+
+  const outage = await findTimeOutage(error, execution);
+  if (outage !== undefined) throw outage;
 
   const log = await readFailureLog({ ...context, isPublished }, symptoms);
   const details = { code: error.code, log, cause: error };

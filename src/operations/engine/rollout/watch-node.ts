@@ -8,6 +8,7 @@ import { readFailureLog } from "../../steps/read-failure-log.ts";
 import { watchLeaders } from "../../steps/verify-leader.ts";
 import { waitUntilStable } from "../../steps/verify-node.ts";
 import { readBoot } from "./baseline.ts";
+import { findTimeOutage } from "./find-time-outage.ts";
 import { watchInService } from "./watch-in-service.ts";
 
 /**
@@ -36,7 +37,7 @@ export async function watchNode(view: NodeView, hasTask: boolean, execution: Exe
     );
   } catch (error) {
     if (!(error instanceof UnhealthyNodeError)) throw error;
-    const { symptoms, hint, limit } = error;
+    const { symptoms, hint, limit } = (await findTimeOutage(error, execution)) ?? error;
     const log = await readFailureLog(watch, symptoms);
     throw new UnhealthyNodeError(describeLateFailure(node.name, symptoms[0]?.text), {
       code: "node_failed",
