@@ -3,7 +3,7 @@
 import { assert, describe, expect, it } from "vitest";
 import { pullRequestEvent } from "../../simulators/github/event-payloads.ts";
 import { installUpgrader, tupprObject } from "../../simulators/kubernetes/install-upgraders.ts";
-import { expectNoSecrets, openPull, shows } from "../support/action-scene.ts";
+import { addLabel, expectNoSecrets, openPull } from "../support/action-scene.ts";
 import { beforeUpdate } from "../support/open-renovate-pull.ts";
 import { type Chatops, startChatops } from "../support/start-chatops.ts";
 
@@ -28,12 +28,12 @@ describe.concurrent("the plan comment", () => {
     const { headline, forecast, own, pending } = await plan(scene);
     expect(headline).toMatch(/: 1 \D+ 3 \D+; \D+$/);
     expect(forecast).toMatch(/^\*\*[^*]+\*\*\. [^`]*`talos-m02` \(1 reboot, \D*4 min.*\. ⏳ .*\d\d:\d\d/);
-    expect(own).toMatch(shows("mtu", 9000, 1400));
+    expect(own).toMatch(/^\+rack: first$/m);
     expect(own).toContain("`/talos sync`");
     expect(own).not.toMatch(/v1\.11\.4` →|(image:|to `).*installer|⛔/i);
     expect(own).toMatch(/`talos-m02` \|.*\| \*\*yes\*\*/);
     expect(pending).toMatch(/\*\*yes\*\*.*v1\.11\.4` →.*^\+\s*image: /ms);
-    expect(pending).not.toContain("mtu");
+    expect(pending).not.toContain("rack: first");
   });
 
   it("lists and signs the Kubernetes objects, and says that the drain is off", async () => {
@@ -83,11 +83,11 @@ describe.concurrent("the plan comment", () => {
     const scene = await startChatops();
     await scene.answer(scene.say("/talos apply talos-m02"));
     await scene.answer(scene.say("/talos lock"));
-    const issue = openPull(scene, { branch: "next", change: (text) => text.replace("mtu: 9000", "mtu: 1300") });
+    const issue = openPull(scene, { branch: "next", change: (text) => addLabel(text).replace("first", "second") });
     scene.world.push(scene.repository, "main", { "README.md": "Newer" });
     const { forecast, own, pending } = await plan(scene, issue);
     expect(forecast).toMatch(/`\/talos sync`.*no reboot.*\d+ min\b.*⛔.*alice/);
-    expect(own).toMatch(/^-mtu: <hidden live value>\n\+mtu: 1300$/m);
+    expect(own).toMatch(/^-rack: <hidden live value>\n\+rack: second$/m);
     expect(own).toContain("`/talos sync --dry-run`");
     expect(pending).toBeUndefined();
   });

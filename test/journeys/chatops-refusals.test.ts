@@ -16,7 +16,7 @@ async function changeNode({ cluster }: Chatops, name: string): Promise<void> {
   const talos = await connectTalos({ talosconfig: { text: cluster.talosconfig }, now: () => new Date() });
   const { machine } = cluster.node(name);
   const text = Buffer.from(machine.activeConfig ?? []).toString("utf8");
-  const config = Buffer.from(text.replace(/mtu: "?9000"?/, "mtu: 9100"));
+  const config = Buffer.from(text.replace("default_qdisc: fq", "default_qdisc: cake"));
   const abortable = { signal: AbortSignal.timeout(20_000) };
   const known = { name, role: "controlplane", address: machine.address } as const;
   await talos.control.apply(known, { config, mode: "no-reboot" }, abortable);
@@ -56,7 +56,7 @@ describe.concurrent("a command in a comment is refused", () => {
     expect(refused).toContain("plan_changed");
     expect(refused).toMatch(/^> \*\*.*talos-m02/m);
     expect(statesIn(plan)).toEqual(["plan-changed"]);
-    expect(plan).toMatch(/^-\s*mtu: <hidden live value>/m);
+    expect(plan).toMatch(/^-\s*net\.core\.default_qdisc: <hidden live value>/m);
     expect(comment.reactions.map(({ content }) => content)).toEqual(["eyes", "rocket", "-1"]);
     expect(scene.cluster.writes()).toHaveLength(1);
   });

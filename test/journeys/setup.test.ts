@@ -8,6 +8,7 @@ import { commentEvent, type EventPayload, pullRequestEvent } from "../../simulat
 import { runWorkflow } from "../../simulators/runner/run-workflow.ts";
 import {
   type ActionScene,
+  addLabel,
   calls,
   defaultInputs,
   drifted,
@@ -82,7 +83,7 @@ test("with approval: a command that waits for its reviewer; then alone", async (
   });
   merge();
 
-  const issue = openPull(scene);
+  const issue = openPull(scene, { change: addLabel });
   // A command must be newer than the commit that it refers to.
   for (const push of repository.activity) Object.assign(push, { timestamp: "2020-01-01T00:00:00Z" });
   const say = (body: string) =>

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { pushEvent, scheduleEvent } from "../../simulators/github/event-payloads.ts";
 import { workflowVersion } from "../../src/shared/workflow-version.ts";
-import { calls, openPull, storeEnvironment } from "../support/action-scene.ts";
+import { addLabel, calls, openPull, storeEnvironment } from "../support/action-scene.ts";
 import { dashboardsOf } from "../support/dashboard.ts";
 import { type FirstDay, startFirstDay } from "../support/start-first-day.ts";
 
@@ -67,5 +67,6 @@ test("a much older workflow takes backups but changes no node, and setup updates
 
   await day.setup(`${hinted} --yes`, storeEnvironment);
   expect(day.merge()[commands]).toMatch(/"extra\/\*\*".*runs-on: \[self-hosted, nas\].*MY_TOKEN: mine/s);
-  expect(await day.say(openPull(day), "/talos apply talos-m02 --mode staged")).toContain("operate done talos-chatops");
+  const labeled = openPull(day, { change: addLabel });
+  expect(await day.say(labeled, "/talos apply talos-m02 --mode staged")).toContain("operate done talos-chatops");
 });

@@ -8,7 +8,7 @@ import { recordNodes } from "../../playground/record-nodes.ts";
 import { pushEvent, scheduleEvent, workflowRunEvent } from "../../simulators/github/event-payloads.ts";
 import { startRun } from "../../simulators/github/runs/run-lifecycle.ts";
 import type { Issue } from "../../simulators/github/state.ts";
-import { calls, openPull, shows, storeEnvironment } from "../support/action-scene.ts";
+import { addLabel, calls, openPull, storeEnvironment } from "../support/action-scene.ts";
 import { approvalBy, livePlanFooter, statesIn } from "../support/comment-facts.ts";
 import { problemsOf } from "../support/dashboard.ts";
 import { type FirstDay, startFirstDay } from "../support/start-first-day.ts";
@@ -48,11 +48,11 @@ describe("under act, the workflows that setup writes", () => {
     await setUp(day, "--reviewers none --on-merge sync");
     await recordNodes(day, { environment: storeEnvironment });
 
-    const issue = openPull(day);
+    const issue = openPull(day, { change: addLabel });
     expect(await day.check(issue), logOf(day)).toEqual(["diff done", ...admitted]);
     const posted = day.server.requests.filter(({ method, path }) => method === "POST" && path.endsWith("/comments"));
     expect(posted[0]?.body, "the offline diff comes first").not.toMatch(livePlanFooter);
-    expect(textOf(issue)).toMatch(shows("mtu", 9000, 1400));
+    expect(textOf(issue)).toMatch(/^\+rack: first$/m);
     expect(textOf(issue)).toMatch(livePlanFooter);
     expect(cluster.writes()).toEqual([]);
 
@@ -109,7 +109,7 @@ describe("under act, the workflows that setup writes", () => {
   it("execute a dispatched command, on a GitHub plan without environments", async () => {
     const day = await startFirstDay({ runner: runWithAct, isPrivate: true, plan: "free", drift: {} });
     await setUp(day, "--reviewers none");
-    const issue = openPull(day);
+    const issue = openPull(day, { change: addLabel });
 
     const inputs = { command: "apply talos-m02", "pull-request": String(issue.number) };
     expect(await dispatch(day, "talos-chatops.yaml", inputs), logOf(day)).toEqual(["plan done", "operate done"]);

@@ -147,6 +147,9 @@ export function openPull(
   return world.openPullRequest({ base: repository, head, branch, author: "alice" });
 }
 
+/** A change that can be applied without consent, unlike `changeMtu`. */
+export const addLabel = (text: string) => text.replace("machine:\n", "$&  nodeLabels:\n    rack: first\n");
+
 export const changeMtu = (text: string) => text.replace("mtu: 9000", "mtu: 1400");
 
 export function comment(

@@ -10,6 +10,7 @@ import { type JobResult, type RunnerOptions, runWorkflow } from "../../simulator
 import {
   type ActionScene,
   type ActionSceneOptions,
+  addLabel,
   defaultInputs,
   main,
   openPull,
@@ -83,7 +84,7 @@ export async function startChatops(options: ChatopsOptions = {}): Promise<Chatop
     reviewers: reviewers.map((login) => world.addUser(login)),
     branches: "protected",
   });
-  const issue = openPull(scene, change && { change, path: options.changedPath });
+  const issue = openPull(scene, change ? { change, path: options.changedPath } : { change: addLabel });
   // A comment must be newer than the commit that it refers to.
   const earlier = new Date(Date.now() - 60_000).toISOString();
   repository.activity.splice(
