@@ -49,6 +49,7 @@ const issuedBy = (issuer: string, endpoint = "https://a") =>
 const dangerous: readonly (readonly [change: string, live: string, desired: string])[] = [
   ["ingress filter", "", kind("NetworkLinkIngressConfig", "name: eth0")],
   ["MTU", "", "machine: {network: {interfaces: [{interface: eth0, mtu: 9000}]}}"],
+  ["NTS", "", kind("TimeSyncConfig", "ntp: {useNTS: true, servers: [a.test]}")],
   ["from DHCP", kind("DHCPv4Config", "name: eth0"), kind("LinkConfig", "name: eth0")],
   ["Talos CA", ...edit("machine.ca.crt")],
   ["Talos CA", "", root("machine.acceptedCAs", "[{crt: YQ==}]")],

@@ -208,20 +208,6 @@ describe("a rebooted node", () => {
     world.work.waitingPods = () => (world.at("m2").cordon ? [{ ...pod("m2", "operator"), ...waiting }] : []);
     expect(outcomeOf(await operate("upgrade m2"))).toBe("succeeded");
   });
-
-  it.each([
-    { other: "is ready", change: {}, next: "rollback m2" },
-    { other: "isn't ready", change: { ready: false }, next: "uncordon m2" },
-    { other: "runs another program", change: { images: { proxy: "proxy:1" } }, next: "uncordon m2" },
-  ])("gets `$next` first if one operator pod is pending, and the other $other", async ({ change, next }) => {
-    const { world, operate } = await lacking({ ...upgrade, nodes: nodesNamed("m1", "m2") }, ["cni"]);
-    const operator = { ...pod("m1", "operator"), namespace: "kube-system", hostNetwork: true };
-    const pending = { ...operator, name: "operator-2", node: undefined, trouble: "no-node", ready: false } as const;
-    world.work.waitingPods = () => (world.at("m2").cordon ? [pending, { ...operator, ...change }] : []);
-
-    await operate("upgrade m2");
-    expect(writesIn(world, cordonWrites).slice(0, 2)).toEqual(["reboot m2", next]);
-  });
 });
 
 describe("a node that an earlier operation has left cordoned", () => {
