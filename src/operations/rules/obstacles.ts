@@ -80,7 +80,7 @@ const table = {
     consent: "failing-checks",
   },
   broken_elsewhere: {
-    seen: "A changed node fails a probe for a possibly unrelated reason (for example, other nodes fail it too), it waits for time while no time server answers, or another node breaks while a config is in try mode",
+    seen: "A changed node fails a probe for a possibly unrelated reason (for example, other nodes fail it too), or another node breaks while a config is in try mode",
     meaning: "not-yet",
     limit: "restartTimeout",
   },
