@@ -71,7 +71,7 @@ async function benchAnswer(volumes: number, limitMs: number): Promise<boolean> {
   const samples: number[] = [];
   for (let run = 0; run < 9; run++) {
     const before = process.cpuUsage();
-    const storage = await readStorage(observation, ports, { now: world.time.now(), signal });
+    const storage = await readStorage(observation, ports, { checks: [], now: world.time.now(), signal });
     const { verdict } = askStorage(storage, [{ node }]);
     const { user, system } = process.cpuUsage(before);
     assert.deepEqual([verdict, storage.length], ["yes", 1]);

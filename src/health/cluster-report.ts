@@ -16,6 +16,8 @@ export interface ClusterReport {
   readonly lock?: LockReport;
   /** How many checks the settings have. 0 if the command runs none. */
   readonly checks: number;
+  /** The replicated storage that the storage rule protects. Undefined if none was found, or the command reads none. */
+  readonly storage?: readonly string[];
   /** Errors first. */
   readonly findings: readonly GateFinding[];
 }

@@ -28,6 +28,7 @@ export interface DescribeOptions {
   /** The nodes whose config isn't in effect. */
   readonly mismatches?: readonly MismatchReport[];
   readonly checks: number;
+  readonly storage?: readonly string[];
   readonly lock?: LockReport;
   /** Nodes whose role or address is unknown. */
   readonly invalid?: readonly { readonly name: string; readonly reason: string }[];
@@ -57,6 +58,7 @@ export function describeCluster(observation: ClusterObservation, options: Descri
     credential: { endpoints, roles, daysLeft },
     lock,
     checks,
+    storage: options.storage?.length ? options.storage : undefined,
     findings,
   };
 }

@@ -148,6 +148,17 @@ export interface KubernetesProbe {
     path: "healthz" | "pods",
     options: Abortable & { readonly server?: Node },
   ): Promise<KubeletResponse>;
+  /**
+   * Checks whether the API serves a path, such as that of an API group. The answer is kept for the whole connection.
+   * @throws UserError `kubernetes_failed`, `kubernetes_unreachable`
+   */
+  hasPath(path: string, abortable: Abortable): Promise<boolean>;
+  /**
+   * Sends a GET request to a pod through the API server's proxy.
+   * @returns the parsed JSON, or undefined if the body is something else
+   * @throws UserError `kubernetes_failed`, `kubernetes_unreachable`
+   */
+  askPod(request: PodRequest, abortable: Abortable): Promise<unknown>;
   /** Reads objects for the checks. A missing object or kind gives an empty list. @throws UserError `kubernetes_failed` */
   resources(
     query: {
@@ -165,6 +176,15 @@ export interface KubernetesProbe {
 }
 
 export type PodName = Pick<KubernetesPod, "namespace" | "name">;
+
+export interface PodRequest {
+  readonly pod: PodName;
+  readonly port: number;
+  /** The API server accepts any certificate of the pod, and presents none of its own. */
+  readonly usesTls?: boolean;
+  readonly path: string;
+  readonly query?: Readonly<Record<string, string>>;
+}
 
 /** A Kubernetes component's identity at the API server, and a request that the component depends on. */
 export interface ApiClient {

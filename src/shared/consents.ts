@@ -23,7 +23,7 @@ export const consentReasons = {
   "no-effect":
     "Talos may reject or ignore part of the config, and no probe or test pod runs. Every node may lose functionality, or fail at its next boot.",
   "failing-checks":
-    "The operation doesn't wait for the check failures that its plan lists, and skips the check Jobs. This can lose data if one of them protects storage other than Longhorn or Ceph. Any other failure pauses the operation, without a rollback.",
+    "The operation doesn't wait for the check failures that its plan lists, and skips the check Jobs. This can lose data if one of them protects storage that the storage rule doesn't know. Any other failure pauses the operation, without a rollback.",
   "last-copy":
     "A node goes down or is wiped although it may have the last healthy copy of the volumes that the plan lists. Those volumes become unavailable, and their data can be lost. Your own checks of that storage are skipped.",
   "no-hooks":

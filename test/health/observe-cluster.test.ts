@@ -31,6 +31,8 @@ function probes(during: () => void = () => undefined) {
       reachesEndpoint: async () => true,
       admits: async () => true,
       podsIn: async () => [],
+      hasPath: async () => false,
+      askPod: async () => undefined,
       leaderLease: async () => undefined,
     },
   };

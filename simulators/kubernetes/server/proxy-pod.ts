@@ -13,7 +13,7 @@ import type { ResourceRequest } from "./parse-request.ts";
 
 export interface ProxiedPods {
   readonly api: ApiState;
-  /** The URL of the server behind each `namespace/pod:port`. */
+  /** The URL of the server behind each `namespace/pod:port` or `namespace/https:pod:port`. */
   readonly podUrls: ReadonlyMap<string, string>;
   readonly machines: readonly MachineView[];
   /** Name of the machine whose API server is asked. */
@@ -30,7 +30,7 @@ export async function proxyPod(
   { namespace, name, subresource }: ResourceRequest,
   { method, type, body }: Content & { readonly method?: string },
 ) {
-  const [podName = ""] = name.split(":");
+  const [podName = ""] = name.replace(/^https:/, "").split(":");
   const pod = viewAs(podSchema, getObject(api, podKind, { namespace, name: podName }));
   const host = machines.find(({ nodeName }) => nodeName === pod.spec.nodeName);
   if (host !== undefined && !pod.spec.hostNetwork && !passesPackets(machines, server, host)) return silence;

@@ -217,7 +217,7 @@ export interface SecretSettings extends Section<"secrets"> {
   readonly commands: Readonly<Record<string, readonly string[]>>;
 }
 
-/** A custom CEL health check. The fields match tuppr's, except for `allowEmpty`, `onFailure` and `guards`. */
+/** A custom CEL health check. The fields match tuppr's, except for `allowEmpty`, `onFailure`, `guards` and `storage`. */
 export type HealthCheck = Section<"checks">[number];
 
 /** A Kubernetes Job that operations run. */

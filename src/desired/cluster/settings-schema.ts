@@ -4,6 +4,7 @@ import * as z from "zod/mini";
 import { rebootModes } from "../../chatops/command.ts";
 import { permissionNames } from "../../chatops/permission.ts";
 import { labelSelector, nodeSelector } from "../../chatops/read-value.ts";
+import { storageNames } from "../../shared/storage-names.ts";
 import { isGoPattern, silencesEverything } from "./silence-rules.ts";
 import { isTimezone, weekdays } from "./windows.ts";
 
@@ -224,13 +225,17 @@ export const checkSchema = z.strictObject({
   allowEmpty: optional(z.boolean(), "Pass if no object matches. The kind must still exist (default: false)."),
   timeout: optional(
     duration,
-    "How long an operation waits for the check to pass before pausing or rolling back (default: 30m for Ceph, 1h for Longhorn, otherwise 10m).",
+    "How long an operation waits for the check to pass before pausing or rolling back (default: the storage rule's limit for a storage check, otherwise 10m).",
   ),
   onFailure: optional(
     z.enum(["wait", "revert"]),
     "Whether to wait or roll back when the check passed before a change but keeps failing afterwards (default: wait).",
   ),
   guards,
+  storage: optional(
+    z.enum(storageNames),
+    "The replicated storage that this check answers for while talos-chatops can't read that storage itself.",
+  ),
   description: optional(z.string(), "The check's name in reports (default: kind and name)."),
 });
 
@@ -373,7 +378,10 @@ const operations = z.strictObject({
     duration,
     "How long a changed node has to stay healthy before the next node starts (default: 30s).",
   ),
-  autoRevert: optional(z.boolean(), "Automatically roll back a node that fails after a change (default: true). A network change without a reboot is always rolled back."),
+  autoRevert: optional(
+    z.boolean(),
+    "Automatically roll back a node that fails after a change (default: true). A network change without a reboot is always rolled back.",
+  ),
   testPod: optional(
     z.union([matching(/^[a-z0-9[][\w.:/@[\]-]*$/, testPodRule), z.literal(false)], testPodRule),
     `The BusyBox image of the pod that tests a node before and after its change, or false to disable the test pod (default: ${defaultTestPodImage}).`,

@@ -1,11 +1,14 @@
 /** What we know about a Kubernetes operator whose pods hold data. `table.ts` lists the operators. */
+
 import type * as z from "zod/mini";
 import type { HealthCheck } from "../../desired/cluster/cluster.ts";
+import type { StorageName } from "../../shared/storage-names.ts";
 import type { DisruptionBudget, KubernetesFacts, KubernetesNode, KubernetesPod } from "../observation.ts";
+import type { PodRequest } from "../probes.ts";
 import type { StorageState } from "./storage-state.ts";
 
 export interface Operator {
-  readonly budget: BudgetRules;
+  readonly budget?: BudgetRules;
   readonly storage?: StorageSystem;
 }
 
@@ -28,7 +31,9 @@ export interface BudgetRules {
 /** How to read one kind of replicated storage. `askStorage` decides what its state means for a node. */
 export interface StorageSystem {
   /** The storage's name in messages. */
-  readonly name: string;
+  readonly name: StorageName;
+  /** An API path that exists exactly if the system is installed. It is only asked for once. Default: always read. */
+  readonly installedPath?: string;
   /**
    * Reads the live state. Undefined if the cluster has no data in this storage.
    * @param earlier the operation's previous reading
@@ -37,14 +42,14 @@ export interface StorageSystem {
   readonly read: (source: StorageSource, earlier: StorageState | undefined) => Promise<StorageState | undefined>;
   /** Checks whether evicting the pod stops the copies on its node. */
   readonly servesCopies: (pod: KubernetesPod) => boolean;
-  /** Matches the name of such a pod, for when only a node's folders can be read. */
+  /** Matches `<pod>` or `<pod>/<container>` of a pod that serves copies, for when only a node's folders can be read. */
   readonly podName: RegExp;
-  /** Matches the path of a folder that holds a copy. */
-  readonly copyFolder: RegExp;
+  /** Matches the path of a folder that holds a copy. Undefined if the copies are on block devices. */
+  readonly copyFolder?: RegExp;
   /** How long to wait for a recovery. */
   readonly recoverySeconds: number;
-  /** Checks whether a user's health check reads the health of this storage. */
-  readonly isCoveredBy: (check: HealthCheck) => boolean;
+  /** Checks whether a user's health check reads the health of this storage, although it doesn't set `storage`. */
+  readonly isCoveredBy?: (check: HealthCheck) => boolean;
   /** Set if the operator only updates the status at an interval. */
   readonly refresh?: {
     /** The progress message of the wait. */
@@ -61,6 +66,8 @@ export interface StorageSource {
   /** Lists and parses objects. The list is empty if the cluster has no such kind. An invalid object fails the read. */
   list<Value>(query: ObjectQuery, schema: z.ZodMiniType<Value>): Promise<readonly Value[]>;
   podsIn(namespace: string): Promise<readonly KubernetesPod[]>;
+  /** Sends a GET request to a pod through the API server's proxy, and parses the JSON. An invalid answer fails the read. */
+  askPod<Value>(request: PodRequest, schema: z.ZodMiniType<Value>): Promise<Value>;
   readNodes(): Promise<readonly KubernetesNode[]>;
   /** Returns when a node booted, in Unix milliseconds. Undefined if the node wasn't reached. Never throws. */
   bootedAt(node: string): number | undefined;

@@ -74,6 +74,8 @@ export interface StorageFault {
   readonly holds?: readonly string[];
   /** The fault is an object that we can't understand, so its effect is unknown. */
   readonly isUnreadable?: boolean;
+  /** The fault is a failing check that answers for the storage. */
+  readonly isFromCheck?: boolean;
 }
 
 export interface Refresh {

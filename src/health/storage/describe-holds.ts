@@ -16,6 +16,7 @@ export interface HoldSummary extends Pick<GateFinding, "code" | "message" | "evi
 const messages: Readonly<Record<Hold["kind"], (system: string, nodes: string) => string>> = {
   "last-copy": (system, nodes) => `${system} can't spare ${nodes}, because too few healthy copies would be left`,
   fault: (system, nodes) => `${system} can't spare ${nodes}, because a disk on another node isn't ready`,
+  check: (system, nodes) => `${system} can't spare ${nodes}, because your check of it fails`,
   recovering: (system, nodes) => `${system} can't spare ${nodes}, because copies are still being rebuilt`,
   outdated: (system, nodes) => `Cannot tell whether ${system} can spare ${nodes}, because the status is outdated`,
   unreadable: (system, nodes) => `Cannot tell whether ${system} can spare ${nodes}, because the storage can't be read`,
@@ -31,7 +32,9 @@ export function describeHolds(holdsByNode: ReadonlyMap<string, readonly Hold[]>)
   const order = Object.keys(messages);
   const rankOf = ({ kind, mayClear }: Hold) => 2 * order.indexOf(kind) + Number(mayClear);
   const sorted = all.toSorted((a, b) => rankOf(a.hold) - rankOf(b.hold));
-  const groups = Map.groupBy(sorted, ({ hold }) => `${hold.system.name} ${hold.kind}`);
+  // If Kubernetes is down, all systems are unreadable for the same reason.
+  const keyOf = ({ system, kind, evidence }: Hold) => `${kind} ${kind === "unreadable" ? evidence : system.name}`;
+  const groups = Map.groupBy(sorted, ({ hold }) => keyOf(hold));
 
   return [...groups.values()].flatMap((group) => {
     const holds = group.map(({ hold }) => hold);
@@ -42,6 +45,9 @@ export function describeHolds(holdsByNode: ReadonlyMap<string, readonly Hold[]>)
     const nodes = [...new Set(group.map(({ name }) => name))];
     const code = isUnknown(first) ? "storage_unreadable" : "storage_needs_node";
     const evidence = [...new Set(holds.map((hold) => hold.evidence))];
-    return { code, message: messages[kind](system.name, shortList(nodes, 8)), evidence, hint, system, holds, nodes };
+    const systems = new Intl.ListFormat("en-GB", { type: "disjunction" }).format(
+      new Set(holds.map((hold) => hold.system.name)),
+    );
+    return { code, message: messages[kind](systems, shortList(nodes, 8)), evidence, hint, system, holds, nodes };
   });
 }

@@ -2,40 +2,29 @@
 
 import pMap from "p-map";
 import * as z from "zod/mini";
+import type { HealthCheck } from "../../desired/cluster/cluster.ts";
 import { ignoreUserError, type Problem, UserError } from "../../shared/errors.ts";
 import { once } from "../../shared/memoize.ts";
 import { field, textField } from "../../shared/untrusted-json.ts";
 import type { MachineProbe } from "../bare-machine.ts";
 import { findKubernetesNode } from "../kubernetes-objects.ts";
 import type { ClusterObservation, KubernetesNode, ObservedNode } from "../observation.ts";
-import { invalidObjectHint, type ObjectQuery, type StorageSource, type StorageSystem } from "../operators/operator.ts";
-import type { StorageState } from "../operators/storage-state.ts";
+import { invalidObjectHint, type StorageSource, type StorageSystem } from "../operators/operator.ts";
 import { storageSystems } from "../operators/table.ts";
 import type { Abortable, KubernetesProbe } from "../probes.ts";
-
-/** The storage systems that the cluster has, or may have. Empty for a cluster without replicated storage. */
-export type Storage = readonly SystemReading[];
-
-export type SystemReading = { readonly system: StorageSystem } & (
-  | { readonly kind: "read"; readonly state: StorageState }
-  | ({ readonly kind: "unreadable"; readonly problem: Problem } & KnownWithoutReading)
-);
-
-interface KnownWithoutReading {
-  /** The nodes that don't run the storage. */
-  readonly nodesWithout: readonly string[];
-  /** Before Kubernetes went down, each volume was meant to have one copy. Without Kubernetes, that can't change. */
-  readonly hasOnlySingles: boolean;
-}
+import { answerByChecks } from "./answer-by-checks.ts";
+import type { Storage, SystemReading } from "./system-reading.ts";
 
 export interface StoragePorts {
-  readonly kubernetes: Pick<KubernetesProbe, "observe" | "podsIn" | "resources">;
+  readonly kubernetes: Pick<KubernetesProbe, "askPod" | "hasPath" | "observe" | "podsIn" | "resources">;
   readonly machines?: Pick<MachineProbe, "folders">;
 }
 
 interface ReadOptions extends Abortable {
   /** Unix milliseconds. */
   readonly now: number | undefined;
+  /** The user's checks. One that names a storage system answers for it while that system can't be read. */
+  readonly checks: readonly HealthCheck[];
   /** The names of the nodes that may go down. Without Kubernetes, the result only covers these. Default: none. */
   readonly nodes?: readonly string[];
   /** An earlier reading of the same operation. A system that it has ruled out stays ruled out if it can't be read. */
@@ -58,6 +47,9 @@ export async function readStorage(
   const source = openSource(observation, ports, options);
   const readOne = async (system: StorageSystem): Promise<Storage> => {
     try {
+      const { installedPath } = system;
+      if (installedPath !== undefined && !(await ports.kubernetes.hasPath(installedPath, options))) return [];
+
       const last = earlier?.find((reading) => reading.system === system);
       const state = await system.read(source, last?.kind === "read" ? last.state : undefined);
       return state === undefined ? [] : [{ system, kind: "read", state }];
@@ -71,7 +63,9 @@ export async function readStorage(
       return hasAnswered || mayExist(system) ? [reading] : [];
     }
   };
-  return (await Promise.all(storageSystems.map(readOne))).flat();
+  const readings = (await Promise.all(storageSystems.map(readOne))).flat();
+  const nodes = observation.nodes.map((observed) => storageNameOf(observed, observation));
+  return Promise.all(readings.map((reading) => answerByChecks(reading, nodes, ports.kubernetes, options)));
 }
 
 /** Returns the name under which the storage knows a node, even if its Node is missing or Kubernetes is down. */
@@ -99,7 +93,13 @@ function openSource(
     now,
     list: async (query, schema) => {
       const objects = await kubernetes.resources(query, { signal });
-      return objects.map((object) => parseObject(object, compile(schema), query));
+      const titleOf = (object: unknown) =>
+        `The ${query.kind} ${textField(field(object, "metadata"), "name") ?? "without a name"}`;
+      return objects.map((object) => parse(object, compile(schema), titleOf));
+    },
+    askPod: async (request, schema) => {
+      const answer = await kubernetes.askPod(request, { signal });
+      return parse(answer, compile(schema), () => `The answer of the pod ${request.pod.namespace}/${request.pod.name}`);
     },
     podsIn: async (namespace) => {
       const pods = await kubernetes.podsIn([namespace], { signal });
@@ -121,20 +121,23 @@ function compile<Schema extends z.ZodMiniType>(schema: Schema): Schema {
 }
 
 /** The error names the field, but never quotes its value. */
-function parseObject<Value>(object: unknown, schema: z.ZodMiniType<Value>, { kind }: ObjectQuery): Value {
+function parse<Value>(object: unknown, schema: z.ZodMiniType<Value>, titleOf: (object: unknown) => string): Value {
   const result = schema.safeParse(object);
   if (result.success) return result.data;
 
-  const name = textField(field(object, "metadata"), "name") ?? "without a name";
   const path = result.error.issues[0]?.path.join(".");
-  throw new InvalidObjectError(`The ${kind} ${name} has a missing or unexpected value in ${path}`, {
+  const problem = path ? `has a missing or unexpected value in ${path}` : "has an unexpected format";
+  throw new InvalidObjectError(`${titleOf(object)} ${problem}`, {
     code: "kubernetes_failed",
     hint: invalidObjectHint,
   });
 }
 
-/** Matches a pod's log folder, `<namespace>_<name>_<uid>`. See Kubernetes v1.34.1, pkg/kubelet/kuberuntime/helpers.go. */
-const podLogFolder = /^\/var\/log\/pods\/[^_/]+_([^_/]+)_[^_/]+$/;
+/**
+ * Matches a pod's log folder, `<namespace>_<name>_<uid>`, or that of a container in it.
+ * See Kubernetes v1.34.1, pkg/kubelet/kuberuntime/helpers.go.
+ */
+const podLogFolder = /^\/var\/log\/pods\/[^_/]+_([^_/]+)_[^_/]+(\/[^/]+)?$/;
 
 /** Finds the systems that have left their pods or data on the nodes. A node that can't be searched may have any. */
 async function searchNodes(
@@ -156,7 +159,7 @@ async function searchNodes(
 
   return systems.map((system) => {
     const isTrace = (folder: string) =>
-      system.copyFolder.test(folder) || system.podName.test(podLogFolder.exec(folder)?.[1] ?? "");
+      system.copyFolder?.test(folder) || system.podName.test(podLogFolder.exec(folder)?.slice(1).join("") ?? "");
     const nodesWithout = searched.filter(({ folders }) => folders?.some(isTrace) === false).map(({ name }) => name);
     const last = earlier?.find((reading) => reading.system === system);
     return { system, kind: "unreadable", problem, nodesWithout, hasOnlySingles: hadOnlySingles(last) };

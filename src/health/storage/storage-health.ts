@@ -11,7 +11,8 @@ import type { Staleness, StorageFault } from "../operators/storage-state.ts";
 import { withoutAccepted } from "./accepted-holds.ts";
 import { askStorage } from "./ask-storage.ts";
 import { describeHolds, type HoldSummary } from "./describe-holds.ts";
-import { type Storage, type SystemReading, storageNameOf } from "./read-storage.ts";
+import { storageNameOf } from "./read-storage.ts";
+import type { Storage, SystemReading } from "./system-reading.ts";
 
 /** Asks about each node on its own. Empty while Kubernetes is unreachable, which has its own finding. */
 export function surveyStorage(storage: Storage, observation: ClusterObservation): readonly HoldSummary[] {

@@ -62,7 +62,7 @@ export function createExecution(context: OperationContext, held: HeldLock | unde
     progress,
     journal,
     observer: new Observer(plan.nodes, probes, timing),
-    storage: createStorageReader(plan.prepared.storage ?? [], probes, timing),
+    storage: createStorageReader(plan.prepared.storage ?? [], context.spec.cluster.checks, probes, timing),
     leaving: new Map(),
     underWay: new Set(),
     failing: new Set(),

@@ -1,6 +1,8 @@
+import type { HealthCheck } from "../../desired/cluster/cluster.ts";
 import type { MachineProbe } from "../../health/bare-machine.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
-import { readStorage, type Storage, type StoragePorts } from "../../health/storage/read-storage.ts";
+import { readStorage, type StoragePorts } from "../../health/storage/read-storage.ts";
+import type { Storage } from "../../health/storage/system-reading.ts";
 import { once } from "../../shared/memoize.ts";
 import type { Timing } from "./poll.ts";
 
@@ -15,7 +17,12 @@ export interface StorageReader {
 }
 
 /** Creates the reader for one operation. While Kubernetes is down, it searches each node's folders only once. */
-export function createStorageReader(planned: Storage, ports: Required<StoragePorts>, timing: Timing): StorageReader {
+export function createStorageReader(
+  planned: Storage,
+  checks: readonly HealthCheck[],
+  ports: Required<StoragePorts>,
+  timing: Timing,
+): StorageReader {
   const searches = new Map<string, Promise<readonly string[]>>();
   const folders: MachineProbe["folders"] = (node, abortable) =>
     once(searches, node.name, () => ports.machines.folders(node, abortable)).catch((error: unknown) => {
@@ -28,7 +35,7 @@ export function createStorageReader(planned: Storage, ports: Required<StoragePor
     latest: () => latest,
     async read(observation, nodes) {
       if (observation.kubernetes.kind === "read") searches.clear();
-      const options = { nodes, earlier: latest, now: timing.clock.now(), signal: timing.signal };
+      const options = { nodes, checks, earlier: latest, now: timing.clock.now(), signal: timing.signal };
       latest = await readStorage(observation, { ...ports, machines: { folders } }, options);
       return latest;
     },

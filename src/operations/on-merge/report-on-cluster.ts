@@ -12,6 +12,7 @@ import { isAbsence } from "../../health/absent-workers.ts";
 import { errorsOf } from "../../health/gate.ts";
 import { gateCluster } from "../../health/gates/gate-cluster.ts";
 import { runChecks } from "../../health/gates/run-checks.ts";
+import { findCheckedStorage } from "../../health/operators/table.ts";
 import { findStorageOutage, surveyStorage } from "../../health/storage/storage-health.ts";
 import type { OperationPlan } from "../engine/planning/operation-spec.ts";
 import type { LockState } from "../ports/cluster-lock.ts";
@@ -127,7 +128,7 @@ async function checkHealth(
   const held = surveyStorage(storage, observation);
   // Neither a rebuild nor an outdated status shows that anything is broken, so the soak continues.
   const recovering = held.filter(({ holds }) => holds.every(({ mayClear }) => mayClear));
-  const isExplained = (check: HealthCheck) => recovering.some(({ system }) => system.isCoveredBy(check));
+  const isExplained = (check: HealthCheck) => recovering.some(({ system }) => system === findCheckedStorage(check));
   const checks = cluster.checks.filter((check) => guardsAll(check) && !isExplained(check));
 
   const failures = await runChecks(checks, ports.access.kubernetes, { signal });

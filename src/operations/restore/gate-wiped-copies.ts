@@ -32,7 +32,7 @@ async function findCopies(
   try {
     const folders = (await machines.folders(node, abortable)).filter((folder) => !isIn(keptFolders, { folder }));
     return storageSystems.flatMap(({ name, copyFolder }) => {
-      const evidence = folders.filter((folder) => copyFolder.test(folder)).toSorted();
+      const evidence = folders.filter((folder) => copyFolder?.test(folder)).toSorted();
       const message = `The wipe of ${node.name} erases data of ${name}, which may be its last healthy copy`;
       const hint = "Copy these folders with `talosctl copy` first, unless you have backups of the volumes.";
       return evidence.length === 0 ? [] : { code: "storage_needs_node", message, evidence, hint, node: node.name };

@@ -1,7 +1,7 @@
 /** Decides after which work an operation waits for a new storage status. The plan's estimate uses the same rule. */
 
 import type { StorageSystem } from "../../health/operators/operator.ts";
-import type { Storage } from "../../health/storage/read-storage.ts";
+import type { Storage } from "../../health/storage/system-reading.ts";
 import type { PlannedTask } from "../state/planned-task.ts";
 
 /** Lists the systems whose status has to be refreshed after a task, before it can show what the task has done. */

@@ -7,7 +7,7 @@ import type { CheckFailure } from "../../health/gates/check-failure.ts";
 import type { OperationIntent } from "../../health/intent.ts";
 import type { Symptom } from "../../health/node-symptoms.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
-import type { Storage } from "../../health/storage/read-storage.ts";
+import type { Storage } from "../../health/storage/system-reading.ts";
 import type { Problem } from "../../shared/errors.ts";
 import type { Reason } from "../state/operation.ts";
 import type { PlannedTask, TaskStatus } from "../state/planned-task.ts";

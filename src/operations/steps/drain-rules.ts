@@ -13,7 +13,7 @@ const independentOwners = new Set([
   undefined,
   "ReplicaSet",
   "StatefulSet",
-  ...operators.flatMap(({ budget }) => budget.independentOwner ?? []),
+  ...operators.flatMap(({ budget }) => budget?.independentOwner ?? []),
 ]);
 
 export const servesCopies = ({ pod }: LeavingPod): boolean => findServedStorage(pod) !== undefined;

@@ -14,8 +14,30 @@ export function statusJson({ cluster, nodes, lock }: Report) {
 }
 
 /** Builds the JSON of `health`. */
-export function healthJson({ cluster, healthy, nodes, etcd, kubernetes, credential, checks, findings }: Report) {
-  return { version: 1, kind: "health", cluster, healthy, nodes, etcd, kubernetes, credential, checks, findings };
+export function healthJson({
+  cluster,
+  healthy,
+  nodes,
+  etcd,
+  kubernetes,
+  credential,
+  checks,
+  storage,
+  findings,
+}: Report) {
+  return {
+    version: 1,
+    kind: "health",
+    cluster,
+    healthy,
+    nodes,
+    etcd,
+    kubernetes,
+    credential,
+    checks,
+    storage,
+    findings,
+  };
 }
 
 /** Builds the JSON of `etcd status`. Only etcd's findings count for `healthy`. */

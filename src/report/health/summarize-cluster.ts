@@ -119,7 +119,7 @@ export interface HealthArea {
 
 /** Writes one line per area, so that a report without findings still shows what was checked. */
 export function describeAreas(report: Report): readonly HealthArea[] {
-  const { nodes, etcd, kubernetes, credential, checks, findings } = report;
+  const { nodes, etcd, kubernetes, credential, checks, storage, findings } = report;
   const leader = etcd.members.find((member) => member.leader)?.name;
   const timeToExpiry = credential.daysLeft < 1 ? "less than a day" : plural(credential.daysLeft, "day");
   const texts: Record<Area, string> = {
@@ -128,7 +128,7 @@ export function describeAreas(report: Report): readonly HealthArea[] {
     Kubernetes:
       kubernetes.problem ??
       `${kubernetes.version}, ${kubernetes.ready} of ${plural(kubernetes.nodes, "node")} Ready, ${plural(kubernetes.pods, "pod")}, ${plural(kubernetes.budgets, "disruption budget")}`,
-    checks: `${checks || "none"} configured`,
+    checks: `${checks || "none"} configured${storage ? `, and the storage rule protects ${storage.join(", ")}` : ""}`,
     access: `${plural(credential.endpoints.length, "endpoint")}, ${credential.roles.join(", ")}, certificate expires in ${timeToExpiry}`,
   };
   return areas.map((name) => {

@@ -31,6 +31,7 @@ import { redactEvidence } from "../../health/redact-findings.ts";
 import { redactObservation } from "../../health/redact-observation.ts";
 import { readStorage } from "../../health/storage/read-storage.ts";
 import { gateStorageHealth } from "../../health/storage/storage-health.ts";
+import { listProtected } from "../../health/storage/system-reading.ts";
 import type { ClusterLock, LockState } from "../../operations/ports/cluster-lock.ts";
 import { describeBadChanges, listAffectedNodes } from "../../operations/state/bad-changes.ts";
 import { ignoreUserError, UserError } from "../../shared/errors.ts";
@@ -98,7 +99,7 @@ export async function inspectCluster(
       }),
       desireStates(cluster, identified, context, { concurrency }),
       unlessEtcdIsDown(observing, (abortable) => readLock(access.lock, abortable.signal), { signal }),
-      runsChecks ? observing.then((observation) => readStorage(observation, access, { now, signal })) : [],
+      runsChecks ? observing.then((observation) => readStorage(observation, access, { now, checks, signal })) : [],
     ]);
     const targets = learnTargets(built, redactor);
     const inGit = files.revision === defaultBranch.revision ? { nodes: identified, built } : undefined;
@@ -138,7 +139,12 @@ export async function inspectCluster(
     redactor.addVisible(invalid.flatMap(({ name, reason }) => [name, reason]));
     const checkCount = checks.length + skippedJobFindings.length;
     const options = { cluster: cluster.name, chosen, targets, findings, checks: checkCount, invalid };
-    const report = describeCluster(observation, { ...options, mismatches, lock: lockReport });
+    const report = describeCluster(observation, {
+      ...options,
+      mismatches,
+      lock: lockReport,
+      storage: listProtected(storage),
+    });
     return redactReport(report, observation, redactor);
   } finally {
     access.close();

@@ -50,7 +50,12 @@ export async function readAftermath(result: OperationResult, options: AftermathC
   const { redactor } = result.prepared;
   const overdueApps = record?.carryover.evictedApps.filter(({ isOverdue }) => isOverdue);
   const missingApps = overdueApps?.map((app) => redactor.text(redactor.liveText(appTitle(app))));
-  const storageOptions = { earlier: result.prepared.storage, now: undefined, signal: context.signal };
+  const storageOptions = {
+    earlier: result.prepared.storage,
+    now: undefined,
+    checks: cluster.checks,
+    signal: context.signal,
+  };
   const storage =
     observation && (await readStorage(observation, context.access, storageOptions).catch(ignoreUnreachable));
   const storageOutage = storage && findStorageOutage(storage);

@@ -6,6 +6,7 @@ import type { SafePlan, SafeText } from "../../diff/redaction/redacted.ts";
 import { createNameRedactor } from "../../health/create-name-redactor.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import { offeredConsent } from "../../health/require-consent.ts";
+import { listProtected } from "../../health/storage/system-reading.ts";
 import type { OperationPlan, PreparedNode } from "../../operations/engine/planning/operation-spec.ts";
 import type { TimeEstimate } from "../../operations/state/estimate-time.ts";
 import type { ObjectChange } from "../../operations/state/object-change.ts";
@@ -182,7 +183,13 @@ function describeSafeguard(plan: UnredactedPlan, nodes: readonly PlannedNode[]) 
   const isSingleNode = nodes.filter(({ unchanged }) => !unchanged).length === 1;
   const order = isSingleNode ? [] : [pulls, test];
   const revert = isVerified && describeRevert(verification, isSingleNode ? "the node" : "a node");
-  return [...order, revert, describeSilences(plan)].filter(Boolean).join(" ") || undefined;
+  return [...order, revert, describeStorage(plan), describeSilences(plan)].filter(Boolean).join(" ") || undefined;
+}
+
+function describeStorage({ storage = [], nodes }: UnredactedPlan): string | undefined {
+  const names = listProtected(storage);
+  if (names.length === 0 || !nodes.some(({ disruptive }) => disruptive)) return undefined;
+  return `No node goes down with the last healthy copy of data in ${names.join(", ")}.`;
 }
 
 function describeSilences({ silences }: UnredactedPlan): string | undefined {

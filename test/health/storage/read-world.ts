@@ -2,7 +2,8 @@
 
 import { observeCluster } from "../../../src/health/observe-cluster.ts";
 import { askStorage } from "../../../src/health/storage/ask-storage.ts";
-import { readStorage, type Storage } from "../../../src/health/storage/read-storage.ts";
+import { readStorage } from "../../../src/health/storage/read-storage.ts";
+import type { Storage } from "../../../src/health/storage/system-reading.ts";
 import { openPorts } from "../../support/world/open-ports.ts";
 import type { World } from "../../support/world/world.ts";
 
@@ -10,7 +11,12 @@ export async function readWorld(world: World, earlier?: Storage): Promise<Storag
   const ports = openPorts(world, world.process("reader"));
   const { signal } = new AbortController();
   const nodes = world.nodes.map(({ node }) => node);
-  return readStorage(await observeCluster(nodes, ports, { signal }), ports, { now: world.time.now(), earlier, signal });
+  return readStorage(await observeCluster(nodes, ports, { signal }), ports, {
+    now: world.time.now(),
+    earlier,
+    checks: [],
+    signal,
+  });
 }
 
 /** Asks about each node on its own, and lists the kinds of its holds: `m1 last-copy, m3 recovering`. */

@@ -182,6 +182,12 @@ export function openPorts(world: World, process: Process): WorldPorts {
           if (world.hasApi) return world.work.leaseOf(component);
           throw failure("kubernetes_unreachable", "no API server answers");
         }),
+      hasPath: (path) => read(() => world.apiPaths.has(path)),
+      askPod: (request) =>
+        read(() => {
+          if (!world.hasApi) throw failure("kubernetes_unreachable", "no API server answers");
+          return world.answersOfPods(request);
+        }),
       resources: (query) =>
         read(() => {
           if (!world.hasApi) throw failure("kubernetes_unreachable", "no API server answers");

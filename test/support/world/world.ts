@@ -17,7 +17,13 @@ import type {
   StaticPodFacts,
   UpgradersReading,
 } from "../../../src/health/observation.ts";
-import type { ControllerFailure, Manifest, ManifestObject, TalosResource } from "../../../src/health/probes.ts";
+import type {
+  ControllerFailure,
+  Manifest,
+  ManifestObject,
+  PodRequest,
+  TalosResource,
+} from "../../../src/health/probes.ts";
 import type { LockHolder } from "../../../src/operations/ports/cluster-lock.ts";
 import type { JobState } from "../../../src/operations/ports/job-control.ts";
 import type { BadChange } from "../../../src/operations/state/bad-changes.ts";
@@ -263,6 +269,10 @@ export class World {
   runsJob: (name: string) => JobScript = () => ({});
   /** The objects that the checks of the settings find. */
   resources: (query: ResourceQuery) => readonly unknown[] = () => [];
+  /** The API paths by which storage systems are detected. */
+  readonly apiPaths = new Set<string>();
+  /** What pods answer through the API server's proxy. Throw a UserError for a pod that doesn't answer. */
+  answersOfPods: (request: PodRequest) => unknown = () => undefined;
   /** The stand-ins for replicated storage. See `addStorage`. */
   readonly storage: StorageSystem[] = [];
   /** The last copies that operations have stopped or wiped. They aren't violations, because a user can accept them. */

@@ -4,10 +4,11 @@ import type { V1PodDisruptionBudget, VersionInfo } from "@kubernetes/client-node
 import type { DisruptionBudget, KubernetesReading } from "../../../health/observation.ts";
 import type { Abortable, KubernetesProbe, KubernetesScope } from "../../../health/probes.ts";
 import { failedCall, type UserError } from "../../../shared/errors.ts";
-import { ApiFailure, attempt, expectPresent } from "../connection/api-failure.ts";
+import { ApiFailure, attempt, expectPresent, ignoreNotFound } from "../connection/api-failure.ts";
 import type { CallApi } from "../connection/call-api.ts";
 import { findCollection, listAll, requestJson } from "../connection/rest.ts";
 import type { CallVia, ServerProbe } from "./ask-one-server.ts";
+import { askPod } from "./ask-pod.ts";
 import type { ReadUpgraders } from "./create-upgrader-reader.ts";
 import { readLeaderLease } from "./leader-lease.ts";
 import { readNode } from "./read-node.ts";
@@ -22,7 +23,16 @@ const proxyFailure = "error trying to reach service";
 /** Creates the read-only calls that observe the cluster and list objects for checks. */
 export function createProbe(via: CallVia, readUpgraders: ReadUpgraders): Omit<KubernetesProbe, keyof ServerProbe> {
   const call = via(undefined);
+  const knownPaths = new Map<string, boolean>();
+  const hasPath = async (path: string, abortable: Abortable) => {
+    const exists = knownPaths.get(path) ?? Boolean(await requestJson(call, { path }, abortable).catch(ignoreNotFound));
+    knownPaths.set(path, exists);
+    return exists;
+  };
+
   return {
+    hasPath: (path, abortable) => attempt("detect replicated storage", () => hasPath(path, abortable)),
+    askPod: (request, abortable) => askPod(call, request, abortable),
     observe: (options) => observe(call, readUpgraders, options),
     podsIn: (namespaces, abortable) => attempt("list pods", () => listPodsIn(call, new Set(namespaces), abortable)),
     leaderLease: (component, abortable) =>

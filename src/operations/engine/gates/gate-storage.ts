@@ -29,7 +29,7 @@ export async function withStorage(
   if (draft.rollouts === undefined) return draft;
 
   const work = listDisruptions(draft);
-  const options = { nodes: work.map(({ node }) => node.name), now: clock?.now(), signal };
+  const options = { nodes: work.map(({ node }) => node.name), now: clock?.now(), checks: spec.cluster.checks, signal };
   const storage = await readStorage(draft.prepared.observation, access, options);
   const plan = { ...draft, prepared: { ...draft.prepared, storage } };
   if (!plan.intent.consents.allow?.includes("last-copy")) return plan;

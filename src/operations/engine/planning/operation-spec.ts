@@ -14,7 +14,7 @@ import type { MachineProbe } from "../../../health/bare-machine.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import type { ClusterObservation } from "../../../health/observation.ts";
 import type { ComponentProbe, ImageRegistry, KubernetesProbe, NodeProbe, ObjectProbe } from "../../../health/probes.ts";
-import type { Storage } from "../../../health/storage/read-storage.ts";
+import type { Storage } from "../../../health/storage/system-reading.ts";
 import type { PlanPorts, PlanResult } from "../../../plan/plan-request.ts";
 import type { Detail } from "../../execution/record-progress.ts";
 import type { Clock } from "../../ports/clock.ts";

@@ -5,7 +5,7 @@ import { findOptionalWorkers } from "../../../desired/cluster/optional-workers.t
 import { listMissing } from "../../../health/apps/read-app-statuses.ts";
 import { timeoutSeconds } from "../../../health/gates/run-checks.ts";
 import type { StorageSystem } from "../../../health/operators/operator.ts";
-import { storageSystems } from "../../../health/operators/table.ts";
+import { findCheckedStorage, storageSystems } from "../../../health/operators/table.ts";
 import { type Execution, type ExecutionResult, pauseOrFail, recordFault } from "../../execution/execution.ts";
 import type { NodeTask } from "../../execution/node-task.ts";
 import { hasDownNode } from "../../execution/poll-cluster.ts";
@@ -174,7 +174,7 @@ function toRollout(tasks: readonly NodeTask[], execution: Execution): Rollout {
 
 /** Returns how long to wait for a storage system. A check of that storage in the settings sets the limit instead. */
 function recoverySecondsOf(system: StorageSystem, { cluster, maxWaitSeconds }: Execution): number {
-  const timeouts = cluster.checks.filter(system.isCoveredBy).map(timeoutSeconds);
+  const timeouts = cluster.checks.filter((check) => findCheckedStorage(check) === system).map(timeoutSeconds);
   return Math.min(timeouts.length > 0 ? Math.max(...timeouts) : system.recoverySeconds, maxWaitSeconds);
 }
 
