@@ -7,7 +7,7 @@ import { type ConfigDocument, type MachineConfig, rootDocument } from "../talos/
 import { touchedBy } from "./delayed-changes.ts";
 import type { DocumentDiff } from "./node-diff.ts";
 
-/** Talos' network documents. Listing the harmless ones makes a new kind count as a network change. */
+/** Talos' network documents. One that is added to `networkFields` counts as a network change unless it is listed here. */
 const networkKinds = Object.keys(networkFields);
 const harmlessKinds = ["Hostname", "HTTPProbe", "Resolver", "StaticHost", "TCPProbe", "TimeSync"].map(
   (name) => `${name}Config`,

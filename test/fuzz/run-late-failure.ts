@@ -1,6 +1,7 @@
 /**
- * Rolls out a change that breaks its nodes at any time after it becomes active, and checks two laws:
+ * Rolls out a change that breaks its nodes at any time after it becomes active, and checks three laws:
  * - No config stays unconfirmed, or is confirmed, on a node after a verified node has visibly failed.
+ * - A network change that cuts nodes off costs one node, if the first fails while the operation is running.
  * - The result lists no failed node as done, and names the change as the likely cause.
  */
 
@@ -55,16 +56,20 @@ export async function runLateFailure(seed: number): Promise<ScheduleResult> {
     assert(result !== undefined && result.progress.state !== "refused", "the sync didn't start");
     world.log.push(`# ${result.progress.state}: ${result.progress.reason?.message}`);
     assert.deepEqual(watch.violations, []);
-    checkResult(result.progress, watch);
+    checkResult(result.progress, watch, change);
+    if (change === "network" && part === "network" && maxUnavailable === 1 && watch.hasFailed()) {
+      await world.time.elapse(900_000);
+      assert.equal(world.nodes.filter(({ broken }) => broken.size > 0).length, 1, "a second node was lost");
+    }
     return { log: world.log };
   } catch (error) {
     return { log: world.log, failure: `${error} (npm run fuzz -- --late-failures 1 ${seed})` };
   }
 }
 
-function checkResult({ nodes, reason }: OperationProgress, watch: FailureWatch): void {
-  // If no node answers, the runner can't tell their failure from its own.
-  if (watch.isAllOffline()) return;
+function checkResult({ nodes, reason }: OperationProgress, watch: FailureWatch, change: string): void {
+  // Without a network change, the runner takes this for a loss of its own connection.
+  if (watch.isAllOffline() && !change.startsWith("network")) return;
 
   for (const name of watch.listFailedFor(lagMs)) {
     assert.equal(nodes.find((node) => node.name === name)?.state, "failed", `false done: ${name} has failed`);
@@ -101,6 +106,10 @@ class FailureWatch {
   /** Names the verified nodes that have been broken for this long. */
   listFailedFor(ms: number): readonly string[] {
     return [...this.#failedAt].flatMap(([name, at]) => (this.#world.time.now() - at >= ms ? name : []));
+  }
+
+  hasFailed(): boolean {
+    return this.listFailedFor(reactionMs).length > 0;
   }
 
   isAllOffline(): boolean {

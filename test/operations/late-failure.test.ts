@@ -63,6 +63,38 @@ describe("a change that takes a verified node offline", () => {
     expect(statesOf(result)).toEqual({ w1: "failed", w2: "reverted", w3: "reverted", m1: "not-started" });
   });
 
+  it.each([
+    { name: "of another role", command: "sync", nodes: nodesNamed("m1", "m2", "m3", "w1"), seconds: 100, lost: "w1" },
+    { name: "that passed within the grace period", command: "apply all --mode no-reboot --allow network", seconds: 55 },
+    { name: "after a canary", command: "sync --canary w2", seconds: 75, lost: "w2" },
+  ])("is also undone on a confirmed node $name", async ({ command, nodes = workers, seconds, lost = "w1" }) => {
+    const { world, operate, changed } = await failingLate({ nodes }, "network", seconds);
+
+    await operate(command);
+    await world.time.elapse(600_000);
+
+    expect(changed()).toEqual([lost]);
+  });
+
+  it("requires consent to reach further nodes while the first is offline", async () => {
+    const { operate, prepare } = await failingLate({}, "network", 50);
+    await operate("sync");
+
+    const { findings } = await prepare("sync --exclude w1");
+
+    expect(findings.filter(({ severity }) => severity === "error")).toMatchObject([{ consent: "network" }]);
+  });
+
+  it("is named as the likely cause if all nodes are lost", async () => {
+    const options = { ...syncing({}, { documents: routingRule, machine: needsReboot }), nodes: controlPlane };
+    const { operate } = await failingLate(options, "network", 200);
+
+    const result = await operate("sync");
+
+    expect(Object.values(statesOf(result))).toEqual(["failed", "failed", "failed"]);
+    expect(result?.progress.reason?.message).toContain("the change is the likely cause");
+  });
+
   it("is undone on a whole batch", async () => {
     const options = {
       nodes: nodesNamed("m1", "w1", "w2", "w3", "w4"),

@@ -51,9 +51,10 @@ export function findLostArguments(pair: ImagePair): string | undefined {
   const isOfflineAndUnknown = live.kernel === undefined && schematic === undefined;
   const inOldSchematic = isOfflineAndUnknown ? [] : split(live.schematic?.extraKernelArgs);
   const inNewSchematic = split(schematic?.extraKernelArgs);
+  const inNewConfig = pair.earlyConfig ? argumentsIn(pair.earlyConfig.config) : [];
   // The diff shows an argument that Git removes from the schematic, and a revert has to be able to do that.
   const isRemovedInGit = (argument: string) =>
-    schematic !== undefined && !pair.isImageFromCommand && !hasName(inNewSchematic, argument);
+    schematic !== undefined && !pair.isImageFromCommand && !hasName([...inNewSchematic, ...inNewConfig], argument);
   const isActive = (argument: string) => isInEffect(argument, kernel);
 
   const argumentsBySource = {
@@ -116,8 +117,9 @@ function listRunningExtras({ live, image }: ImagePair, { bootsUki, commandLine =
   const hasOverlay = Boolean(live.schematic?.overlay.name);
   if (bootsUki || keepsOwnBuild || hasOverlay || isNewerMinor(live.version)) return [];
 
-  const isFromTalos = (name: string) => bootNames.has(name) || (!isMetal(live) && platformNames.has(name));
-  return split([commandLine]).filter((argument) => !isFromTalos(nameOf(argument)));
+  const isFromPlatform = (argument: string) =>
+    isMetal(live) ? metalConsoles.test(argument) : platformNames.has(nameOf(argument));
+  return split([commandLine]).filter((argument) => !bootNames.has(nameOf(argument)) && !isFromPlatform(argument));
 }
 
 function argumentsIn(config: MachineConfig): readonly string[] {
@@ -138,12 +140,16 @@ const defaultArguments = new Set([
 
 /** The arguments that the boot loader, the installer or the imager sets, with values that vary. */
 const bootNames = new Set([
-  ...["BOOT_IMAGE", "initrd", "console"],
+  ...["BOOT_IMAGE", "initrd"],
   ...["talos.platform", "talos.config", "talos.board", "talos.environment", "talos.halt_if_installed"],
 ]);
 
+/** The consoles that Talos has set on metal. See `KernelArgs` in the platform's metal.go, from v1.7.0 to v1.13.9. */
+const metalConsoles = /^console=tty(0|S0|AMA0)\b/;
+
 /** What cloud platforms add. See `KernelArgs` in Talos v1.13.9, internal/app/machined/pkg/runtime/v1alpha1/platform/. */
 const platformNames = new Set([
+  "console",
   "earlyprintk",
   "net.ifnames",
   "rootdelay",

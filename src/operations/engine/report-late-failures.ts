@@ -18,14 +18,10 @@ export async function reportLateFailures(result: ExecutionResult, execution: Exe
   if (result.reason === undefined || verified.size === 0 || signal.aborted) return result;
 
   const observation = await observer.current();
-  // Nothing is known about any node, and the reason says so.
-  if (
-    isRunnerCutOff(
-      observation,
-      execution.nodes.find(({ role }) => role === "worker"),
-    )
-  )
-    return result;
+  const worker = execution.nodes.find(({ role }) => role === "worker");
+  const isCutOff = isRunnerCutOff(observation, worker);
+  // Only a network change can take all nodes offline. Otherwise their state is unknown, and the reason says so.
+  if (isCutOff && journal.current().networkChangedNodes === undefined) return result;
 
   const { mayBeOff } = findOptionalWorkers(execution.cluster, execution.nodes);
   const failed = observation.nodes.flatMap((observed) => {
@@ -44,11 +40,14 @@ export async function reportLateFailures(result: ExecutionResult, execution: Exe
     failed.map(({ name }) => name),
     10,
   );
-  const cause = hasUnchangedOutage(observation, mayBeOff, execution)
-    ? "but unchanged nodes are offline too"
-    : "so the change is the likely cause";
+  const cause = describeCause({ isCutOff, hasOtherOutage: hasUnchangedOutage(observation, mayBeOff, execution) });
   const message = `${result.reason.message}. ${names} failed after passing verification, ${cause}`;
   return { ...result, reason: { ...result.reason, message } };
+}
+
+function describeCause({ isCutOff, hasOtherOutage }: { readonly isCutOff: boolean; readonly hasOtherOutage: boolean }) {
+  if (hasOtherOutage) return "but unchanged nodes are offline too";
+  return `so the change is the likely cause${isCutOff ? ", unless this runner has lost its connection" : ""}`;
 }
 
 /** Checks whether a node that the operation hasn't changed is unexpectedly offline, as after a power cut. */

@@ -19,7 +19,15 @@ export interface StartedWrite {
 
 /** The fields that change during a run, apart from the status and the nodes, which have their own state machines. */
 type JournalFields = Partial<
-  Pick<OperationRecord, "rounds" | "verifiedCountByKind" | "firstUnplannedBootAt" | "acceptedFailures" | "digestParts">
+  Pick<
+    OperationRecord,
+    | "rounds"
+    | "networkChangedNodes"
+    | "verifiedCountByKind"
+    | "firstUnplannedBootAt"
+    | "acceptedFailures"
+    | "digestParts"
+  >
 > & {
   readonly carryover?: Partial<Carryover>;
 };

@@ -1,13 +1,15 @@
 /** Rechecks the verified nodes at every decision, because a change can fail after its verification. */
 
+import type { Node } from "../../desired/cluster/cluster.ts";
 import { findSymptoms } from "../../health/node-conditions.ts";
 import { isSettled } from "../../health/node-state.ts";
 import { isUnreachableSymptom, type Symptom } from "../../health/node-symptoms.ts";
 import { revertHint } from "../../health/repair.ts";
-import { isUnplannedBoot, isVerified, shortBootId } from "../state/operation-record.ts";
+import { isUnplannedBoot, isVerified, shortBootId, waitingCode } from "../state/operation-record.ts";
 import type { Decision, Wait } from "./rollout.ts";
 import { idleNodes, type RolloutNode, type RolloutScope } from "./rollout-scope.ts";
-import { waitOrPause } from "./wait-or-pause.ts";
+import { findEndangered, graceSeconds } from "./unconfirmed-change.ts";
+import { findOverdue, waitOrPause } from "./wait-or-pause.ts";
 
 /** Narrows `findDegraded` to the *broken* nodes: they aren't merely unreachable, and have no recorded failure yet. */
 export function findBroken(scope: RolloutScope): ReadonlyMap<string, Symptom> {
@@ -51,15 +53,28 @@ export function describeLateFailure(name: string, symptom: string | undefined): 
 
 /** Returns a wait for each unreachable verified node, which may just be powered off. Rule out `findBroken` first. */
 export function waitsForUnreachable(scope: RolloutScope): readonly Wait[] {
-  return [...findDegraded(scope)].map(([{ name, observed }, symptoms]) => {
-    const isWorker = observed.node.role === "worker";
-    const leaveOut = isWorker ? ` If it is off on purpose, run \`<command> --exclude ${name}\`.` : "";
-    return {
-      obstacle: "no_answer",
-      message: `Cannot check ${name}, which was changed: ${symptoms[0]?.text}`,
-      hint: `Check the node's console. ${revertHint}${leaveOut}`,
-    };
-  });
+  return [...findDegraded(scope)].map(([{ name, observed }, symptoms]) => ({
+    obstacle: "no_answer",
+    message: `Cannot check ${name}, which was changed: ${symptoms[0]?.text}`,
+    hint: unreachableHint(observed.node),
+  }));
+}
+
+/** Returns the next steps for a verified node that is unreachable. A sync is refused until the node is back. */
+export function unreachableHint({ name, role }: Node): string {
+  const leaveOut = role === "worker" ? ` If it is off on purpose, run \`<command> --exclude ${name}\`.` : "";
+  return `Check the console of ${name}, and bring the node back online. ${revertHint}${leaveOut}`;
+}
+
+/** Reports a node as failed once it has been offline for the grace period, so that the endangered nodes are rolled back. */
+export function blameLost(waits: readonly Wait[], scope: RolloutScope, now: number): Decision | undefined {
+  const { lost } = findEndangered(scope) ?? {};
+  const briefWaits = waits.map((wait) => ({ ...wait, seconds: graceSeconds }));
+  if (lost === undefined || findOverdue(briefWaits, scope, now) === undefined) return undefined;
+
+  const message = describeLateFailure(lost.name, "it is unreachable");
+  const failure = { code: waitingCode, message, hint: unreachableHint(lost.observed.node) };
+  return { kind: "blame", nodes: [lost.name], failure };
 }
 
 /** Finds the nodes that rebooted unexpectedly after their verification, except for those in `mayBeOff`. */

@@ -16,13 +16,13 @@ import { describeAffectedNodes, isUndone, nextToUndo, summarizeAffectedNodes } f
 import { waitsForApps } from "./await-apps.ts";
 import { findHolds, waitsForStorage } from "./await-storage.ts";
 import { canRevert, revertRebootsRunner } from "./can-revert.ts";
-import { describeLateFailure, findBroken, findDegraded, firstBroken } from "./changed-nodes.ts";
+import { describeLateFailure, findBroken, findDegraded, firstBroken, unreachableHint } from "./changed-nodes.ts";
 import { isTolerated } from "./classify-failure.ts";
 import { findBrokenChecks, findSuspects, toWait } from "./failing-checks.ts";
 import { isReverting } from "./revert-first.ts";
 import type { Action, Decision, Failure, Wait } from "./rollout.ts";
 import { idleNodes, isReachable, type RolloutNode, type RolloutScope } from "./rollout-scope.ts";
-import { listEndangered } from "./unconfirmed-change.ts";
+import { findEndangered } from "./unconfirmed-change.ts";
 import {
   describeWait,
   findOverdue,
@@ -36,9 +36,8 @@ import {
 /** Returns the next decision after a failed action or an interrupted revert, and otherwise undefined. */
 export function reconcileFailures(scope: RolloutScope, now: number): Decision | undefined {
   const { failures, running, isFailing } = scope.state;
-  const endangered = listEndangered(scope).filter(({ name }) => !running.has(name));
-  if (endangered.length > 0)
-    return { kind: "start", actions: endangered.map(({ name }) => ({ kind: "undo", node: name })) };
+  const { endangered } = (failures.size > 0 && findEndangered(scope)) || {};
+  if (endangered) return { kind: "start", actions: endangered.map(({ name }) => ({ kind: "undo", node: name })) };
 
   const reverts = idleNodes(scope).filter((node) => needsRevert(node, scope));
   const unhindered = reverts.filter(({ name }) => !scope.state.heldBack?.has(name));
@@ -61,20 +60,30 @@ export function reconcileFailures(scope: RolloutScope, now: number): Decision | 
 }
 
 /**
- * Ends a rollout that has undone an unconfirmed change, because a verified node failed. That node has recovered since,
- * or is unreachable. Either can have another cause, so the first attempt only pauses the operation.
+ * Ends a rollout that has undone a change, because a verified node failed. That node has recovered since, or is
+ * unreachable. Either can have another cause, so the operation only fails if the same node failed in an earlier run too.
  */
 function endAfterUndo(failure: Failure, scope: RolloutScope): Decision | undefined {
   const { journal, state, nodes } = scope;
-  if (![...state.failures.keys()].some((name) => isUndone(nodes.get(name)))) return undefined;
-
   const undone = [...nodes.values()].filter(isUndone).map(({ name }) => name);
-  const recovery = findDegraded(scope).size === 0 ? ", and all changed nodes are healthy again" : "";
-  const message = `${failure.message}. The change was rolled back on ${shortList(undone, 10)}${recovery}`;
-  const isRepeat = journal.carryover.inconclusiveAttempts.some(({ at }) => at < state.startedAt);
-  if (!isRepeat) return pause(timeoutReason({ ...failure, message }), scope);
+  // Either `blameLost` has found the failure, or it has interrupted the task of a node that is undone now.
+  const isLateFailure = failure.action === undefined || undone.some((name) => state.failures.has(name));
+  if (undone.length === 0 || !isLateFailure) return undefined;
 
-  const reason = { code: "node_failed", message: `${message}. An earlier attempt failed too`, hint: failure.hint };
+  const [unreachable] = findDegraded(scope).keys();
+  const recovery = unreachable ? "" : ", and all changed nodes are healthy again";
+  const message = `${failure.message}. The change was rolled back on ${shortList(undone, 10)}${recovery}`;
+  const hint = unreachable
+    ? unreachableHint(unreachable.observed.node)
+    : `Run \`continue\` to retry the change. ${revertHint}`;
+
+  const { earlier = [], current = [] } = Object.groupBy(journal.carryover.inconclusiveAttempts, ({ at }) =>
+    at < state.startedAt ? "earlier" : "current",
+  );
+  const isRepeat = current.some(({ node }) => earlier.some((attempt) => attempt.node === node));
+  if (!isRepeat) return pause(timeoutReason({ message, hint }), scope);
+
+  const reason = { code: "node_failed", message: `${message}. An earlier attempt failed too`, hint };
   return { kind: "stop", reason, failed: new Map() };
 }
 

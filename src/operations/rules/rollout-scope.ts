@@ -13,6 +13,7 @@ export type RolloutJournal = Pick<
   OperationRecord,
   | "nodes"
   | "rounds"
+  | "networkChangedNodes"
   | "acceptedHolds"
   | "verifiedCountByKind"
   | "carryover"

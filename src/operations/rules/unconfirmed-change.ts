@@ -10,7 +10,7 @@ import { findSymptoms } from "../../health/node-conditions.ts";
 import type { Symptom } from "../../health/node-symptoms.ts";
 import type { KubernetesReading, ObservedNode } from "../../health/observation.ts";
 import { hasSentConfig, mayHaveRebooted } from "../state/node-attempt.ts";
-import type { NodeRecord } from "../state/operation-record.ts";
+import { isVerified, type NodeRecord } from "../state/operation-record.ts";
 import { revertsWithoutReboot } from "./affected-nodes.ts";
 import { isReachable, isRevertOf, type RolloutJournal, type RolloutNode, type RolloutScope } from "./rollout-scope.ts";
 
@@ -39,30 +39,41 @@ export function findLateSymptom(observed: ObservedNode, kubernetes: KubernetesRe
 }
 
 /**
- * Returns how long a verified node may have a symptom before an unconfirmed change is undone.
- *
- * A call needs up to 12 seconds to fail over from an endpoint that the next change interrupts. A controller manager or
- * scheduler exits whenever it can't renew its Lease, such as while another node's API server restarts.
+ * How long a verified node may be unhealthy before a change is undone on other nodes.
+ * A call needs up to 12 seconds to fail over from an endpoint that the next change interrupts.
+ */
+export const graceSeconds = 15;
+
+/**
+ * Returns the grace period for a symptom. A controller manager or scheduler gets longer, because it exits whenever it
+ * can't renew its Lease, such as while another node's API server restarts.
  * See Kubernetes v1.34.1, cmd/kube-scheduler/app/server.go (`OnStoppedLeading`).
  */
 export function graceSecondsOf({ kind, name }: Symptom): number {
-  return kind === "static-pod" && name !== "kube-apiserver" ? 60 : 15;
+  return kind === "static-pod" && name !== "kube-apiserver" ? 60 : graceSeconds;
 }
 
 /**
- * Lists the verified nodes whose network change has to be undone, because the first node with that change is offline.
+ * Finds a node that is offline after a network change, and the *endangered* nodes, which have confirmed that change
+ * since. They have had it for less time, and couldn't be rolled back once they have dropped off too.
  *
- * Each of them has had the change for less time, and couldn't be rolled back once it has dropped off too. Only the first
- * node of a role counts: if an earlier one still works, the failure probably has another cause.
+ * Only the first node of each role counts. If an earlier one still works, the failure probably has another cause.
  */
-export function listEndangered({ nodes, plan, state }: RolloutScope): readonly RolloutNode[] {
-  if (state.failures.size === 0 || !plan.settings.autoRevert) return [];
+export function findEndangered(
+  scope: RolloutScope,
+): { lost: RolloutNode; endangered: readonly RolloutNode[] } | undefined {
+  const { nodes, journal, plan, state } = scope;
+  const changed = plan.settings.autoRevert
+    ? (journal.networkChangedNodes ?? []).flatMap((name) => nodes.get(name) ?? [])
+    : [];
+  const firstOfRoles = [...Map.groupBy(changed, ({ observed }) => observed.node.role).values()].map(([first]) => first);
+  const lost = firstOfRoles.find((node) => node && isVerified(node.entry) && !isReachable(node));
+  if (lost === undefined) return undefined;
 
-  const changed = [...nodes.values()].filter(({ task, entry }) => task?.networkChange && entry.revertible);
-  return [...Map.groupBy(changed, ({ observed }) => observed.node.role).values()].flatMap(([first, ...later]) => {
-    if (first === undefined || isReachable(first) || plan.mayBeOff?.includes(first.name)) return [];
-    // These nodes are rolled back at the same time, which must not restart several API servers.
-    const isSafe = ({ task, entry }: RolloutNode) => revertsWithoutReboot(entry) && !task?.intent.restartsApiServer;
-    return later.filter((node) => isSafe(node) && isReachable(node) && !state.failures.has(node.name));
-  });
+  const canUndo = (node: RolloutNode) =>
+    isVerified(node.entry) && revertsWithoutReboot(node.entry) && isReachable(node) && !state.failures.has(node.name);
+  const endangered = changed
+    .slice(changed.indexOf(lost) + 1)
+    .filter((node) => canUndo(node) && !state.running.has(node.name));
+  return endangered.length === 0 ? undefined : { lost, endangered };
 }

@@ -220,7 +220,7 @@ export const carryoverSchema = storedObject({
   formerPodHosts: texts,
   /** The nodes whose etcd member an earlier operation may have removed. */
   removedMembers: z.optional(texts),
-  /** The reverts that didn't show whether the change was at fault. `at` is in Unix milliseconds. */
+  /** The reverts that didn't show whether the change was at fault, by the node that failed. `at` is in Unix milliseconds. */
   inconclusiveAttempts: z.array(storedObject({ node: z.string(), at: z.number() })),
   /** The Jobs with `when: after` still have to run. The journal is kept until they pass. */
   afterJobsDue: z.boolean(),
@@ -257,6 +257,8 @@ export const journalSchema = storedObject({
   nodes: z.array(nodeSchema),
   /** The remaining rounds of a sync. The phases in `nodes` belong to the first of these rounds. */
   rounds: z.optional(z.array(roundSchema)),
+  /** The nodes that have passed verification with a network change, in that order. */
+  networkChangedNodes: z.optional(texts),
   /** The number of verified nodes, by `kindOfChange`. Batches of workers grow with this number. */
   verifiedCountByKind: z.record(z.string(), z.int()),
   /**

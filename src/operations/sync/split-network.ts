@@ -6,7 +6,7 @@
 
 import { compareConfigs } from "../../diff/compare-configs.ts";
 import { forecastReboot } from "../../diff/forecast-reboot.ts";
-import { changesNetwork, withNetworkOf } from "../../diff/network-changes.ts";
+import { withNetworkOf } from "../../diff/network-changes.ts";
 import type { MachineConfig } from "../../talos/tree/machine-config.ts";
 import { validateConfig } from "../../talos/validation/validate-config.ts";
 import type { NodeDrift } from "./node-goal.ts";
@@ -18,13 +18,13 @@ export function limitToNetwork(drift: NodeDrift): NodeDrift {
 }
 
 /**
- * Checks that the node has a network change that the running Talos can try on its own.
+ * Checks that the running Talos can try the node's network change on its own.
  *
  * An unhealthy node is left out, because it can't pass verification before the rest of the sync has repaired it.
  */
 export async function canTryNetworkFirst(drift: NodeDrift): Promise<boolean> {
   const { current, facts, live, needsRepair } = drift;
-  if (!changesNetwork(drift.documents) || needsRepair || facts.stagedConfig) return false;
+  if (needsRepair || facts.stagedConfig) return false;
 
   const { config, documents } = limitToNetwork(drift);
   if (forecastReboot(documents, facts.version, live.etcdAddresses).kind !== "none") return false;

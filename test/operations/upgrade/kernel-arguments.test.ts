@@ -81,6 +81,8 @@ describe("an install that loses kernel arguments", () => {
     { name: "a new argument in the schematic", live: {}, desired: { ...inSchematic, talos: "v1.13.8" } },
     { name: "an argument that no file has", live: {}, desired: {}, running: argument },
     { name: "another value for a default", live: {}, desired: {}, running: "init_on_alloc=0" },
+    { name: "a move back to the config", live: moved, desired: inConfig },
+    { name: "a console that no file names", live: {}, desired: {}, running: "console=ttyS1,115200" },
     { name: "a second console", live: { inConfig: "console=ttyS1" }, desired: { inConfig: "console=ttyS1" } },
     { name: "a removed default", live: { inConfig: "-ima_hash" }, desired: { inConfig: "-ima_hash" }, running: "" },
     { name: "an unknown command line", live: inConfig, desired: inConfig, running: null },

@@ -25,7 +25,7 @@ import { gateFlags } from "./gate-flags.ts";
 import { gateJournalSize } from "./gate-journal-size.ts";
 import { gateKnownFaults } from "./gate-known-faults.ts";
 import { gateLock } from "./gate-lock.ts";
-import { gateUntriedNetwork, listUntried } from "./gate-network.ts";
+import { gateRepeatedNetwork, gateUntriedNetwork, listUntried } from "./gate-network.ts";
 import { gateNewerTalos } from "./gate-newer-talos.ts";
 import { gateOlderTalos } from "./gate-older-talos.ts";
 import { gateOtherTools } from "./gate-other-tools.ts";
@@ -77,6 +77,7 @@ export async function withCommonGates(
     ...gateFlags(plan, spec.cluster),
     ...gateFirewall(plan, inputs),
     ...gateUntriedNetwork(plan),
+    ...gateRepeatedNetwork(plan, spec.previous ? undefined : found),
     ...(await gateTrustdOrder(plan, inputs, ports)),
     ...(await gateRefusedConfigs(plan, inputs, ports)),
     ...gateUnverified(plan),

@@ -64,6 +64,7 @@ function worstCaseJournal({ prepared, intent, rounds = [], acceptedFailures, acc
     rounds,
     nodes,
     formerPodHosts,
+    networkChangedNodes: formerPodHosts,
   };
 }
 

@@ -1,7 +1,10 @@
 import type { GateFinding } from "../../../health/gate.ts";
+import { factsIn } from "../../../health/observe-cluster.ts";
 import { requireConsent } from "../../../health/require-consent.ts";
 import { shortList } from "../../../shared/plain-text.ts";
 import { isRevertOf } from "../../rules/rollout-scope.ts";
+import type { OperationRecord } from "../../state/operation-record.ts";
+import type { PlannedTask } from "../../state/planned-task.ts";
 import type { ExecutablePlan } from "../planning/executable-plan.ts";
 
 /** Requires consent for a network change that can't be applied in try mode. */
@@ -14,17 +17,34 @@ export function gateUntriedNetwork(plan: ExecutablePlan): readonly GateFinding[]
   const hint =
     plan.prepared.command.name === "apply"
       ? "`sync` tries a network change on the running node first."
-      : "Talos can only try a change that needs no reboot, on a node that has no staged config and isn't in try mode.";
+      : "Repair an unhealthy node in a separate commit, and activate a staged config first. Talos can't try a change that itself needs a reboot.";
   return [requireConsent("network", { code: "dangerous_change", message, evidence, hint }, plan.intent.consents)];
 }
 
-/** Names the nodes with a network change that isn't tried. A revert doesn't count: it restores settings that worked. */
-export function listUntried({ rollouts = [], rounds, nodesToRevert = [] }: ExecutablePlan): readonly string[] {
-  const names = rollouts.flatMap(({ tasks }, index) =>
-    tasks
-      .filter(({ networkChange }) => networkChange === "untried")
-      .map(({ intent }) => intent.node.name)
-      .filter((name) => !isRevertOf(name, { nodesToRevert, rounds: rounds?.slice(index) })),
-  );
-  return [...new Set(names)];
+/** Requires consent to apply a network change while a node is offline after the same kind of change. */
+export function gateRepeatedNetwork(
+  plan: ExecutablePlan,
+  unfinished: OperationRecord | undefined,
+): readonly GateFinding[] {
+  const offline = unfinished?.networkChangedNodes?.filter((name) => !factsIn(plan.prepared.observation, name)) ?? [];
+  if (offline.length === 0 || listNetworkTasks(plan).length === 0) return [];
+
+  const message = `The unfinished operation changed the network of ${shortList(offline, 8)}, which is now unreachable`;
+  const hint =
+    "Check at its console whether the change has cut it off. If so, this change can do the same to more nodes.";
+  return [requireConsent("network", { code: "dangerous_change", message, evidence: [], hint }, plan.intent.consents)];
+}
+
+/** Names the nodes with a network change that isn't tried. */
+export function listUntried(plan: ExecutablePlan): readonly string[] {
+  const untried = listNetworkTasks(plan).filter(({ networkChange }) => networkChange === "untried");
+  return [...new Set(untried.map(({ intent }) => intent.node.name))];
+}
+
+/** Lists the tasks with a network change. A revert doesn't count, because it restores settings that worked. */
+function listNetworkTasks({ rollouts = [], rounds, nodesToRevert = [] }: ExecutablePlan): readonly PlannedTask[] {
+  return rollouts.flatMap(({ tasks }, index) => {
+    const place = { nodesToRevert, rounds: rounds?.slice(index) };
+    return tasks.filter(({ networkChange, intent }) => networkChange && !isRevertOf(intent.node.name, place));
+  });
 }

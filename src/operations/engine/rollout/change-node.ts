@@ -63,8 +63,11 @@ export async function changeNode(change: NodeChange, execution: Execution): Prom
     await progress.step(name, "check", () => begin(change, execution));
     // The context reads the baseline from the journal, so `begin` has to come first.
     const first = startOf(task, view, status);
-    const undo = (failure: string) => undoUnconfirmed(task, failure, execution);
-    const whileWatching = watchChangedNodes(view.node, undo, execution);
+    const whileWatching = watchChangedNodes(
+      view.node,
+      (failure) => undoUnconfirmed(task, failure, execution),
+      execution,
+    );
     const options = { first, isWatched, awaitCordons, requireFreshDecision, whileWatching };
     const context = createNodeContext(task, view, options, execution);
     const isVerified = await runAndVerify(context, status, execution).catch((error) =>
@@ -147,8 +150,12 @@ async function readVerified(node: Node, execution: Execution): Promise<Complete[
 }
 
 /** Completes the node, and counts it toward the size of later batches, even if its verification was waived. */
-function noteEnd({ node: name, changeKind }: NodeChange, event: Complete, { journal }: Execution): void {
+function noteEnd({ node: name, task, changeKind }: NodeChange, event: Complete, { journal }: Execution): void {
   journal.note(name, event);
+  if (task.networkChange && event.verified && !isRevertOf(name, journal.current())) {
+    const { networkChangedNodes = [] } = journal.current();
+    journal.update({ networkChangedNodes: [...new Set([...networkChangedNodes, name])] });
+  }
   if (changeKind === undefined) return;
 
   const counts = journal.current().verifiedCountByKind;

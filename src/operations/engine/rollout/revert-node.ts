@@ -75,12 +75,10 @@ export function storedFailure(entry: NodeRecord | undefined): string {
  * The action `undo` then verifies the node. It also repeats this write if that fails, and reports the error.
  */
 export async function undoUnconfirmed(task: NodeTask, failure: string, execution: Execution): Promise<void> {
-  const { journal, clock } = execution;
+  const { journal } = execution;
   const { name } = task.intent.node;
   const cause = "other-node";
   journal.note(name, { kind: "revert", cause, failure, before: baselineOf(journal.entry(name)) });
-  const earlier = journal.current().carryover.inconclusiveAttempts;
-  journal.update({ carryover: { inconclusiveAttempts: [...earlier, { node: name, at: clock.now() }] } });
 
   // The failed node may have taken the Kubernetes API down, so the write must not depend on the lock.
   journal.beginRepair();

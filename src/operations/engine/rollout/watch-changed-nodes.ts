@@ -3,13 +3,12 @@
 import type { Node } from "../../../desired/cluster/cluster.ts";
 import type { Symptom } from "../../../health/node-symptoms.ts";
 import { observeInKubernetes } from "../../../health/observe-cluster.ts";
-import { revertHint } from "../../../health/repair.ts";
-import { ignoreUserError, type UserError } from "../../../shared/errors.ts";
+import { ignoreUserError } from "../../../shared/errors.ts";
 import type { Execution } from "../../execution/execution.ts";
 import { sampleMs, withTimeout } from "../../execution/poll.ts";
 import { LateFailureError } from "../../execution/unhealthy-node.ts";
 import { describeLateFailure } from "../../rules/changed-nodes.ts";
-import { findLateSymptom, graceSecondsOf, hasUnconfirmedChange } from "../../rules/unconfirmed-change.ts";
+import { findLateSymptom, graceSeconds, graceSecondsOf, hasUnconfirmedChange } from "../../rules/unconfirmed-change.ts";
 import { listVerifiedNames, waitingCode } from "../../state/operation-record.ts";
 
 /** Runs a wait of the changing node. The signal aborts if a verified node fails. */
@@ -30,7 +29,7 @@ export function watchChangedNodes(
   /** In Unix milliseconds, by node name. It spans the waits, because a failure may begin at the end of one. */
   const failingSince = new Map<string, number>();
 
-  const watchNode = async (node: Node, signal: AbortSignal): Promise<UserError> => {
+  const watchNode = async (node: Node, signal: AbortSignal): Promise<{ name: string; symptom: Symptom }> => {
     for (;;) {
       await clock.sleep(sampleMs, signal);
       const since = failingSince.get(node.name) ?? clock.now();
@@ -39,8 +38,7 @@ export function watchChangedNodes(
       else failingSince.set(node.name, since);
 
       if (symptom === undefined || clock.now() - since < graceSecondsOf(symptom) * 1000) continue;
-      // If the changing node is unreachable too, this runner may have lost its connection.
-      if (await execution.ports.probes.nodes.machineStatus(changing, { signal })) return lateFailure(node, symptom);
+      if (await reachesAnyNode(changing, { ...execution, signal })) return { name: node.name, symptom };
       failingSince.delete(node.name);
     }
   };
@@ -57,9 +55,14 @@ export function watchChangedNodes(
     const failure = await Promise.race([waiting.then(() => undefined), failing]).finally(() => over.abort());
     if (failure === undefined) return waiting;
 
+    const attempt = { node: failure.name, at: clock.now() };
+    journal.update({
+      carryover: { inconclusiveAttempts: [...journal.current().carryover.inconclusiveAttempts, attempt] },
+    });
+    const message = describeLateFailure(failure.name, failure.symptom.text);
     // The wait may be in the middle of a slow call, so don't let it delay the undo.
-    await undo(failure.message).finally(() => waiting.catch(() => undefined));
-    throw failure;
+    await undo(message).finally(() => waiting.catch(() => undefined));
+    throw new LateFailureError(message, { code: waitingCode });
   };
 }
 
@@ -80,7 +83,7 @@ function chooseWatched(execution: Execution): readonly Node[] {
  */
 async function readSymptom(node: Node, since: number, execution: Execution): Promise<Symptom | undefined> {
   const { ports, observer, clock } = execution;
-  const secondsLeft = graceSecondsOf(unreachable) - (clock.now() - since) / 1000;
+  const secondsLeft = graceSeconds - (clock.now() - since) / 1000;
   const readStatus = (signal: AbortSignal) => ports.probes.nodes.machineStatus(node, { signal });
   const seconds = Math.max(secondsLeft, minCallSeconds);
   const status = await withTimeout("The call", execution, seconds, readStatus).catch(ignoreUserError);
@@ -93,8 +96,8 @@ async function readSymptom(node: Node, since: number, execution: Execution): Pro
 
 const minCallSeconds = 5;
 
-function lateFailure({ name }: Node, symptom: Symptom): UserError {
-  const advice = symptom.kind === "silent" ? `Check the console of ${name}. ` : "";
-  const hint = `${advice}${revertHint} Otherwise run \`continue\` when ${name} is healthy.`;
-  return new LateFailureError(describeLateFailure(name, symptom.text), { code: waitingCode, hint });
+/** Checks that this runner hasn't lost its own connection. Asking the changing node first avoids a slow observation. */
+async function reachesAnyNode(changing: Node, { ports, observer, signal }: Execution): Promise<boolean> {
+  if (await ports.probes.nodes.machineStatus(changing, { signal })) return true;
+  return (await observer.around([changing])).nodes.some(({ reading }) => reading.kind === "read");
 }
