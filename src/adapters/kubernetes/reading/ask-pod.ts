@@ -1,12 +1,19 @@
 import type { Abortable, PodRequest } from "../../../health/probes.ts";
 import { parseJson } from "../../../shared/untrusted-json.ts";
-import { ApiRefusal, attempt, refused } from "../connection/api-failure.ts";
+import { attempt, refused } from "../connection/api-failure.ts";
 import type { CallApi } from "../connection/call-api.ts";
 
 /** The API server would wait 30 seconds for an unreachable pod. */
 const answerMs = 10_000;
 
 const hint = "Check that the pod is running, and that no network policy keeps the API server from reaching it.";
+
+/**
+ * Matches the known causes in the API server's own error, because a pod's answer can look just like that error.
+ * See `RoundTrip` in k8s.io/apimachinery/pkg/util/proxy/transport.go.
+ */
+const proxyFailure =
+  /error trying to reach service.{0,200}?(connection refused|connection reset|no route to host|i\/o timeout|certificate required|bad certificate)/;
 
 /** Implements `KubernetesProbe.askPod`. The pod's own error text is never quoted, because it could contain anything. */
 export function askPod(call: CallApi, { pod, port, usesTls, path, query }: PodRequest, { signal }: Abortable) {
@@ -21,11 +28,7 @@ export function askPod(call: CallApi, { pod, port, usesTls, path, query }: PodRe
     const response = await call(request, { signal, isFinal: () => true, withinMs: answerMs });
     if (response.status === 200) return parseJson(response.text);
 
-    // See `RoundTrip` in k8s.io/apimachinery/pkg/util/proxy/transport.go.
-    const isFromApiServer = response.text.includes("error trying to reach service");
-    throw refused(
-      isFromApiServer ? new ApiRefusal(response).message : `the response has the status ${response.status}`,
-      hint,
-    );
+    const [cause] = proxyFailure.exec(response.text)?.slice(1) ?? [];
+    throw refused(`the response has the status ${response.status}${cause ? ` (${cause})` : ""}`, hint);
   });
 }
