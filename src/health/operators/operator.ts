@@ -79,6 +79,8 @@ export interface ObjectQuery {
   readonly namespace?: string;
   /** A label selector. */
   readonly labels?: string;
+  /** Fails the read if the cluster has no such kind. */
+  readonly requiresKind?: boolean;
 }
 
 export const invalidObjectHint =

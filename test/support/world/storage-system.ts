@@ -1,5 +1,6 @@
 /** What a world needs from a stand-in for replicated storage, and what those stand-ins share. */
 import type { KubernetesPod } from "../../../src/health/observation.ts";
+import type { StorageName } from "../../../src/shared/storage-names.ts";
 import type { WorldNode } from "./world.ts";
 
 export interface ResourceQuery {
@@ -19,7 +20,7 @@ export type Disruption =
 
 /** An operation has stopped or wiped a last copy. */
 export interface Loss {
-  readonly system: "Ceph" | "Longhorn";
+  readonly system: StorageName;
   /** A Longhorn volume's name. For Ceph, `pool` or `monitors`. */
   readonly volume: string;
   /** The node's name in the settings. */
