@@ -7,6 +7,7 @@ import pMap from "p-map";
 import * as z from "zod/mini";
 import { UserError } from "../../shared/errors.ts";
 import { shortList } from "../../shared/plain-text.ts";
+import { parseJson } from "../../shared/untrusted-json.ts";
 import { matchesLabels, workloadOf } from "../kubernetes-objects.ts";
 import type { DisruptionBudget, KubernetesFacts, KubernetesPod } from "../observation.ts";
 import type { Operator, StorageSource } from "./operator.ts";
@@ -61,9 +62,12 @@ const text = z.optional(z.string());
 const metadata = z.object({ namespace: z.string(), name: z.string(), deletionTimestamp: text });
 
 const clusterSchema = z.object({
-  metadata,
+  // See `HibernationAnnotationName` and `FencedInstanceAnnotation` in pkg/utils/labels_annotations.go.
+  metadata: z.extend(metadata, {
+    annotations: z.optional(z.object({ "cnpg.io/hibernation": text, "cnpg.io/fencedInstances": text })),
+  }),
   spec: z.object({ instances: z.number() }),
-  status: z._default(z.object({ currentPrimary: text }), {}),
+  status: z._default(z.object({ currentPrimary: text, targetPrimary: text }), {}),
 });
 
 const podSchema = z.object({
@@ -81,68 +85,103 @@ const statusSchema = z.object({
   isWalReceiverActive: z.boolean(),
   currentLsn: position,
   replayLsn: position,
-  replicationInfo: z.nullish(z.array(z.object({ applicationName: text, state: text }))),
+  replicationInfo: z.nullish(z.array(z.object({ applicationName: text, state: text, replayLsn: position }))),
 });
 
 type Database = z.infer<typeof clusterSchema>;
 type Pod = z.infer<typeof podSchema>;
 type Status = z.infer<typeof statusSchema>;
 
-/** A database with one instance has no replica to wait for, and its volume may be on any storage. */
 async function readDatabases(source: StorageSource): Promise<StorageState | undefined> {
-  const all = await source.list({ apiVersion, kind: ownerKind }, clusterSchema);
-  const databases = all.filter(({ metadata, spec }) => spec.instances > 1 && !metadata.deletionTimestamp);
+  const databases = (await source.list({ apiVersion, kind: ownerKind }, clusterSchema)).filter(isReplicating);
   if (databases.length === 0) return undefined;
 
   const pods = await source.list({ apiVersion: "v1", kind: "Pod", labels: "cnpg.io/podRole=instance" }, podSchema);
-  const byDatabase = Map.groupBy(pods, ({ metadata }) => `${metadata.namespace}/${metadata.labels["cnpg.io/cluster"]}`);
+  const placed = pods.filter(({ spec }) => spec.nodeName);
+  const byDatabase = Map.groupBy(
+    placed,
+    ({ metadata }) => `${metadata.namespace}/${metadata.labels["cnpg.io/cluster"]}`,
+  );
   const read = (database: Database) => readDatabase(database, byDatabase.get(idOf(database)) ?? [], source);
   const states = await pMap(databases, read, { concurrency: 8 });
   return { volumes: states.flatMap(({ volumes }) => volumes), faults: states.flatMap(({ faults }) => faults) };
 }
 
-const idOf = ({ metadata }: Database | Pod) => `${metadata.namespace}/${metadata.name}`;
-
-function isReady({ metadata, status }: Pod): boolean {
-  const condition = status.conditions?.find(({ type }) => type === "Ready");
-  return condition?.status === "True" && metadata.deletionTimestamp === undefined;
+/**
+ * Checks whether a database has replicas to wait for. A single instance has none, and its volume may be on any storage.
+ * A database without a primary is still being created, and a user has stopped one that is hibernated or fenced.
+ */
+function isReplicating(database: Database): boolean {
+  const { metadata, spec, status } = database;
+  if (spec.instances <= 1 || metadata.deletionTimestamp || !status.currentPrimary) return false;
+  return metadata.annotations?.["cnpg.io/hibernation"] !== "on" && !isFenced(database, status.currentPrimary);
 }
 
+/** The annotation is a JSON list of names, in which `*` stands for all. See pkg/utils/fencing.go. */
+function isFenced({ metadata }: Database, instance: string): boolean {
+  const names = parseJson(metadata.annotations?.["cnpg.io/fencedInstances"] ?? "[]");
+  return Array.isArray(names) && (names.includes("*") || names.includes(instance));
+}
+
+const idOf = ({ metadata }: Database) => `${metadata.namespace}/${metadata.name}`;
+const nodeOf = ({ spec }: Pod) => spec.nodeName ?? "";
+
+function hasCondition({ status }: Pod, name: string): boolean {
+  return status.conditions?.some(({ type, status }) => type === name && status === "True") === true;
+}
+
+const isReady = (pod: Pod) => hasCondition(pod, "Ready") && pod.metadata.deletionTimestamp === undefined;
+
+/**
+ * If a kubelet stops reporting, Kubernetes only resets `Ready`, and the instance may still accept writes.
+ * See `MarkPodsNotReady` in Kubernetes' pkg/controller/util/node/controller_utils.go.
+ */
+const mayServe = (pod: Pod) => hasCondition(pod, "Ready") || hasCondition(pod, "ContainersReady");
+
 interface Instance extends Copy {
+  readonly name: string;
   /** Completes a sentence about a ready replica that couldn't take over. */
   readonly problem?: string;
 }
 
-async function readDatabase(database: Database, pods: readonly Pod[], source: StorageSource): Promise<StorageState> {
-  // A hibernated database has no pods.
-  if (pods.length === 0) return { volumes: [], faults: [] };
+function toInstance(pod: Pod, state: Copy["state"], problem?: string): Instance {
+  const { name } = pod.metadata;
+  return { name, node: nodeOf(pod), state, problem: problem && `${name} ${problem}` };
+}
 
-  const placed = pods.filter(({ spec }) => spec.nodeName);
+async function readDatabase(database: Database, pods: readonly Pod[], source: StorageSource): Promise<StorageState> {
   try {
-    return describeDatabase(database, await readInstances(database, placed, source));
+    return describeDatabase(database, await readInstances(database, pods, source));
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
 
-    const holds = placed.filter(isReady).flatMap(({ spec }) => spec.nodeName ?? []);
-    const { message: text, hint } = error;
-    return { volumes: [], faults: [{ id: idOf(database), text, hint, isRecovering: true, isUnreadable: true, holds }] };
+    const holds = pods.filter(mayServe).map(nodeOf);
+    const id = `${idOf(database)} unreadable`;
+    const hint = [error.hint, checkAdvice].filter(Boolean).join(" ");
+    return { volumes: [], faults: [{ id, text: error.message, hint, isRecovering: true, isUnreadable: true, holds }] };
   }
 }
 
-/** Asks the primary before the replicas, so that the writes in between don't count as lag. */
+const checkAdvice = "A health check with `storage: CloudNativePG` can also answer for the database.";
+
 async function readInstances({ status }: Database, pods: readonly Pod[], source: StorageSource) {
-  const primaryPod = pods.find((pod) => pod.metadata.name === status.currentPrimary && isReady(pod));
-  const primary = primaryPod && (await readStatus(primaryPod, source));
+  const { currentPrimary, targetPrimary = currentPrimary } = status;
+  const primaryPod = pods.find((pod) => pod.metadata.name === currentPrimary && isReady(pod));
+  const primary = primaryPod && targetPrimary === currentPrimary ? await readStatus(primaryPod, source) : undefined;
+
+  // Any instance may be the one that takes over. A primary that is restarting answers without a position: see
+  // `GetStatus` in pkg/management/postgres/probes.go.
+  if (primary === undefined || (primary.currentLsn ?? primary.replayLsn) === undefined)
+    return pods.map((pod) => toInstance(pod, mayServe(pod) ? "unconfirmed" : "failed"));
 
   const readOne = async (pod: Pod): Promise<Instance> => {
-    const node = pod.spec.nodeName ?? "";
-    if (!isReady(pod)) return { node, state: "failed" };
-    if (pod === primaryPod) return { node, state: "healthy" };
-    // Any replica may be the one that takes over.
-    if (primary === undefined) return { node, state: "unconfirmed" };
+    if (pod === primaryPod) return toInstance(pod, "healthy");
+    if (!isReady(pod)) return toInstance(pod, "failed");
+    if (primary.isPrimary) return judgeByPrimary(pod, primary);
 
-    const problem = whyBehind(pod.metadata.name, await readStatus(pod, source), primary);
-    return { node, state: problem === undefined ? "healthy" : "failed", problem };
+    // The primary of a replica cluster is a standby itself, and doesn't list its replicas. It was asked first, so
+    // the writes in between don't count as lag.
+    return judgeByItself(pod, await readStatus(pod, source), primary);
   };
   return Promise.all(pods.map(readOne));
 }
@@ -153,18 +192,34 @@ function readStatus({ metadata: pod, spec }: Pod, { askPod }: StorageSource): Pr
   return askPod({ pod, port: 8000, usesTls, path: "/pg/status" }, statusSchema);
 }
 
+// These texts have no number, because a new text counts as progress.
+const cutOff = "isn't replicating";
+const behind = "is behind the primary";
+
+/**
+ * Judges a replica without asking it, so that a node whose pod network is broken can still be rolled back.
+ * The primary drops a silent replica after five seconds: see `wal_sender_timeout` in pkg/postgres/configuration.go.
+ */
+function judgeByPrimary(pod: Pod, { currentLsn, replicationInfo }: Status): Instance {
+  const senders = replicationInfo?.filter(({ applicationName }) => applicationName === pod.metadata.name) ?? [];
+  if (senders.length === 0) return toInstance(pod, "failed", cutOff);
+
+  const isCurrent = senders.some(({ state, replayLsn }) => state === "streaming" && isClose(replayLsn, currentLsn));
+  return isCurrent ? toInstance(pod, "healthy") : toInstance(pod, "failed", behind);
+}
+
+function judgeByItself(pod: Pod, replica: Status, primary: Status): Instance {
+  // The Cluster's status doesn't show this promotion yet.
+  if (replica.isPrimary) return toInstance(pod, "unconfirmed");
+  if (!replica.isWalReceiverActive) return toInstance(pod, "failed", cutOff);
+  return isClose(replica.replayLsn, primary.replayLsn) ? toInstance(pod, "healthy") : toInstance(pod, "failed", behind);
+}
+
 /** Four files of the log. A streaming replica replays that in a moment, and a busy one is rarely further behind. */
 const maxLagBytes = 64 * 2 ** 20;
 
-/** Says why a replica couldn't take over. The text has no number, because a new text counts as progress. */
-function whyBehind(name: string, replica: Status, primary: Status): string | undefined {
-  // The primary of a replica cluster is a standby itself, and doesn't list its replicas.
-  const sent = primary.replicationInfo?.find(({ applicationName }) => applicationName === name);
-  if (!replica.isWalReceiverActive || (primary.isPrimary && sent === undefined)) return `${name} isn't replicating`;
-
-  const lagBytes = bytesOf(primary.currentLsn ?? primary.replayLsn) - bytesOf(replica.replayLsn);
-  const isStreaming = sent === undefined || sent.state === "streaming";
-  return isStreaming && lagBytes <= maxLagBytes ? undefined : `${name} is behind the primary`;
+function isClose(replica: string | undefined, primary: string | undefined): boolean {
+  return bytesOf(primary) - bytesOf(replica) <= maxLagBytes;
 }
 
 /** Returns NaN for a missing position, which is never within the limit. */
@@ -189,7 +244,8 @@ function describeDatabase(database: Database, instances: readonly Instance[]): S
   // An instance that isn't ready may be broken for good, so only a last copy waits for it.
   const catchingUp = instances.filter(({ problem }) => problem !== undefined).map(({ node }) => node);
   const hasSpareNode = new Set(healthy).size > 1;
-  const recoversOn = missing > 0 && !hasSpareNode ? [...catchingUp, anyNode] : catchingUp;
+  const mayReturn = missing > instances.filter(({ name }) => isFenced(database, name)).length;
+  const recoversOn = mayReturn && !hasSpareNode ? [...catchingUp, anyNode] : catchingUp;
   // A drain moves such instances one at a time, or waits for their disruption budget.
   const isSingle = missing <= 0 && !hasSpareNode;
 
