@@ -82,7 +82,7 @@ describe("continueOperation()", () => {
     const scene = await operateScene({ faults: { m3: "reboot-refused" } });
     await scene.operate("reboot all");
     const stopped = await scene.continue({ stop: AbortSignal.abort() });
-    expect(stopped?.progress.nodes.map(({ state }) => state)).toEqual(["done", "done", "failed", "not-started"]);
+    expect(stopped?.progress.nodes.map(({ state }) => state)).toEqual(["done", "done", "partly-done", "not-started"]);
     expect((await scene.continue())?.progress.state).toBe("succeeded");
     expect([count(scene, "reboot w1"), count(scene, "reboot m2")]).toEqual([1, 1]);
   });
