@@ -48,6 +48,8 @@ export interface StorageSystem {
   readonly copyFolder?: RegExp;
   /** How long to wait for a recovery. */
   readonly recoverySeconds: number;
+  /** Set if a drain can move the controller that reports the state. How long a drained node waits for it to return. */
+  readonly restartSeconds?: number;
   /** Checks whether a user's health check reads the health of this storage, although it doesn't set `storage`. */
   readonly isCoveredBy?: (check: HealthCheck) => boolean;
   /** Set if the operator only updates the status at an interval. */

@@ -7,6 +7,8 @@ export interface StorageState {
   readonly outage?: string;
   /** The latest updates of a status that the operator only refreshes at an interval. Overdue ones are left out. */
   readonly refreshes?: readonly Refresh[];
+  /** The controller that reports this state is starting, as after a drain. Its holds may be gone in a moment. */
+  readonly isRestarting?: boolean;
   /** The node on which each daemon was last seen, for the next reading. */
   readonly places?: ReadonlyMap<string, string>;
 }

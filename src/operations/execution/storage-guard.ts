@@ -2,6 +2,7 @@
 
 import type { StorageSystem } from "../../health/operators/operator.ts";
 import type { Wait } from "../rules/rollout.ts";
+import type { Detail } from "./record-progress.ts";
 
 /** Thrown to return a node to `decide`, which uncordons the node, waits for the storage, and starts the task again. */
 export class NodeHeld extends Error {
@@ -16,6 +17,11 @@ export class NodeHeld extends Error {
 export interface StorageGuard {
   /** Runs `work`, and meanwhile counts the node as down whenever this node or another one asks. */
   whileLeaving(work: () => Promise<void>): Promise<void>;
+  /**
+   * Waits while the node is only held by storage whose controller is starting. If the drain has evicted that controller,
+   * the node would otherwise be uncordoned and drained again.
+   */
+  awaitControllers(detail: Detail): Promise<void>;
   /**
    * Confirms with a new reading that the storage can spare the node.
    * @returns the systems that only do so because of `--allow last-copy`

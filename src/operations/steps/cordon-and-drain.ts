@@ -63,11 +63,12 @@ async function drain(nodeName: string, context: NodeContext, { intent, runnerPod
       clock,
       holdLock,
       onDetail,
-      requireSpare: context.storage.requireSpare,
+      requireSpare: () => context.storage.awaitControllers(onDetail).then(context.storage.requireSpare),
     },
     { signal },
   );
   const volumes = await waitForVolumes(nodeName, before, context, onDetail);
+  await context.storage.awaitControllers(onDetail);
 
   const pods = describeDrained(drained);
   onDetail(volumes === undefined ? pods : `${pods}; ${volumes}`);
