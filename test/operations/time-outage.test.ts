@@ -91,6 +91,18 @@ describe("a node that gets no time because of its change", () => {
     expect([outcomeOf(await operate("sync")), changedIn(world)]).toEqual(["canary_failed", []]);
   });
 
+  it.each([
+    { documents: "---\napiVersion: v1alpha1\nkind: ResolverConfig\nnameservers: [{ address: 192.0.2.53 }]\n" },
+    { machine: `${needsReboot}  network: { nameservers: [192.0.2.53] }\n` },
+  ])("is rolled back if it is the only node, and its config names a wrong nameserver: %#", async (change) => {
+    const { world, operate } = await lacking({ ...syncing({}, { machine: needsReboot, ...change }), nodes: single });
+    const hasTypo = (one: World["nodes"][number]) => String(one.config).includes("192.0.2.53");
+    world.work.lacks = (one, skill) => hasTypo(one) && (skill === "names" || skill === "time");
+    world.work.waitsForTime = (one) => hasTypo(one) && hasRebooted(one, world);
+
+    expect([outcomeOf(await operate("sync")), world.nodes.filter(hasTypo)]).toEqual(["canary_failed", []]);
+  });
+
   it.each([single, nodesNamed("m1", "m2", "m3")].map((nodes) => ({ nodes })))(
     "is rolled back if its config names a wrong server, among $nodes.length nodes",
     async ({ nodes }) => {

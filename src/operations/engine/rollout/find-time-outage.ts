@@ -30,7 +30,11 @@ export async function findTimeOutage(error: unknown, execution: Execution): Prom
   const { node, symptoms, code } = unhealthy;
   if (!symptoms.some(waitsForTime) || !symptoms.every(mayFollowFromTime)) return undefined;
 
-  const isAvailable = await isTimeAvailable(node, execution);
+  const references = chooseReferences(node, execution);
+  // With wrong nameservers, no time server answers the node, and only another node could tell that from an outage.
+  if (references.length === 0 && (await hasNewNameservers(node, execution))) return undefined;
+
+  const isAvailable = await isTimeAvailable(node, references, execution);
   // The outage may have ended just now.
   if (isAvailable && !(await getsTimeSoon(node, execution))) return undefined;
 
@@ -48,11 +52,20 @@ function mayFollowFromTime({ kind, isFinal, waitsFor }: Symptom): boolean {
   return !isFinal && ["node", "service", "static-pod"].includes(kind);
 }
 
-/** Checks whether the node, or a reference node, gets an answer from a server that the node uses or may have used. */
-async function isTimeAvailable(node: Node, execution: Execution): Promise<boolean> {
-  const { nodes, intent, journal, ports, signal } = execution;
+function chooseReferences(node: Node, { nodes, intent, journal }: Execution): readonly Node[] {
   const present = nodes.filter(({ name }) => !intent.absent?.includes(name));
-  const references = chooseReferenceNodes(node, present, journal.nodes());
+  return chooseReferenceNodes(node, present, journal.nodes());
+}
+
+async function hasNewNameservers(node: Node, execution: Execution): Promise<boolean> {
+  const places = ["machine.network.nameservers.*", "ResolverConfig:nameservers.*.address"];
+  const { current, previous } = await readValues(node, places, execution);
+  return current.join() !== previous.join();
+}
+
+/** Checks whether the node, or a reference node, gets an answer from a server that the node uses or may have used. */
+async function isTimeAvailable(node: Node, references: readonly Node[], execution: Execution): Promise<boolean> {
+  const { journal, ports, signal } = execution;
 
   // A new config may name wrong servers. Without a new config, it says nothing that other servers work.
   const hasNewConfig = hasSentConfig(journal.entry(node.name));
@@ -76,17 +89,21 @@ async function readServers(node: Node, { ports, signal }: Execution): Promise<re
 
 /** Lists the servers of the previous config, if the new config has others. A single node has no other reference. */
 async function readReplacedServers(node: Node, execution: Execution): Promise<readonly string[]> {
+  const { current, previous } = await readValues(node, ["machine.time.servers.*"], execution);
+  const orDefault = (servers: readonly string[]) => (servers.length > 0 ? servers : [defaultTimeServer]);
+  return orDefault(previous).filter((server) => !orDefault(current).includes(server));
+}
+
+/** Reads values from the node's config, and from the one before its change. Both are empty if the node can't be read. */
+async function readValues(node: Node, places: readonly string[], execution: Execution) {
   const reading = await execution.ports.liveNodes.read(node, execution);
-  if (reading.kind !== "read") return [];
+  if (reading.kind !== "read") return { current: [], previous: [] };
 
   const { live } = reading;
-  const serversIn = (config: Uint8Array) => {
-    const values = valuesAt(parseLiveConfig(node, { ...live, config }).config, "machine.time.servers.*");
-    return values.length > 0 ? values.map(({ text }) => text) : [defaultTimeServer];
-  };
-  const current = serversIn(live.config);
-  const previous = serversIn(findPreviousConfig(node.name, live, execution) ?? live.config);
-  return previous.filter((server) => !current.includes(server));
+  const valuesIn = (config: Uint8Array) =>
+    valuesAt(parseLiveConfig(node, { ...live, config }).config, ...places).map(({ text }) => text);
+  const previous = findPreviousConfig(node.name, live, execution) ?? live.config;
+  return { current: valuesIn(live.config), previous: valuesIn(previous) };
 }
 
 async function getsTimeSoon(node: Node, execution: Execution): Promise<boolean> {
