@@ -76,6 +76,15 @@ describe("a change that takes a verified node offline", () => {
     expect(changed()).toEqual([lost]);
   });
 
+  it("is also undone on confirmed nodes if an earlier node only works because it has rebooted", async () => {
+    const options = syncing({}, { documents: routingRule, machine: needsReboot });
+    const { world, operate, changed } = await failingLate(options, "network", 180);
+
+    await operate("sync --accept-downtime");
+
+    expect([world.reboots, changed()]).toEqual([["w1"], ["w1", "w2"]]);
+  });
+
   it("requires consent to reach further nodes while the first is offline", async () => {
     const { operate, prepare } = await failingLate({}, "network", 50);
     await operate("sync");

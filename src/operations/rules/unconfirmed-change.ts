@@ -58,6 +58,7 @@ export function graceSecondsOf({ kind, name }: Symptom): number {
  * since. They have had it for less time, and couldn't be rolled back once they have dropped off too.
  *
  * Only the first node of each role counts. If an earlier one still works, the failure probably has another cause.
+ * A reboot can start a fault's delay over, so the first node that hasn't rebooted since counts too.
  */
 export function findEndangered(
   scope: RolloutScope,
@@ -66,8 +67,11 @@ export function findEndangered(
   const changed = plan.settings.autoRevert
     ? (journal.networkChangedNodes ?? []).flatMap((name) => nodes.get(name) ?? [])
     : [];
-  const firstOfRoles = [...Map.groupBy(changed, ({ observed }) => observed.node.role).values()].map(([first]) => first);
-  const lost = firstOfRoles.find((node) => node && isVerified(node.entry) && !isReachable(node));
+  const firstOfRoles = [...Map.groupBy(changed, ({ observed }) => observed.node.role).values()].flatMap((peers) => [
+    peers[0],
+    peers.find(({ entry }) => isVerified(entry) && !entry.revertible?.hasRebooted),
+  ]);
+  const lost = changed.find((node) => firstOfRoles.includes(node) && isVerified(node.entry) && !isReachable(node));
   if (lost === undefined) return undefined;
 
   const canUndo = (node: RolloutNode) =>
