@@ -154,6 +154,7 @@ async function readDatabase(database: Database, pods: readonly Pod[], source: St
     return describeDatabase(database, await readInstances(database, pods, source));
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
+    if (await sharesOnlyNode(pods, source)) return describeOnOnlyNode(database, pods);
 
     const holds = pods.filter(mayServe).map(nodeOf);
     const id = `${idOf(database)} unreadable`;
@@ -163,6 +164,26 @@ async function readDatabase(database: Database, pods: readonly Pod[], source: St
 }
 
 const checkAdvice = "A health check with `storage: CloudNativePG` can also answer for the database.";
+
+async function sharesOnlyNode(pods: readonly Pod[], { readNodes }: StorageSource): Promise<boolean> {
+  return new Set(pods.map(nodeOf)).size === 1 && (await readNodes()).length === 1;
+}
+
+/** In a cluster with one node, all instances go down together, so their lag doesn't matter. Only a wipe is held. */
+function describeOnOnlyNode(database: Database, pods: readonly Pod[]): StorageState {
+  const id = idOf(database);
+  const volume: Volume = {
+    id,
+    summary: `the database ${id} has all its instances on the only node`,
+    copies: pods.map((pod) => toInstance(pod, "unconfirmed")),
+    neededCopies: 1,
+    isSingle: true,
+    recoversOn: [],
+    staleness: [],
+    advice: "Back the database up first.",
+  };
+  return { volumes: [volume], faults: [] };
+}
 
 async function readInstances({ status }: Database, pods: readonly Pod[], source: StorageSource) {
   const { currentPrimary, targetPrimary = currentPrimary } = status;

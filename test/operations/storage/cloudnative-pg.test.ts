@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from "vitest";
 import { CloudNativePg } from "../../support/world/cloudnative-pg.ts";
-import { outcomeOf, writesIn } from "../../support/world/lacking.ts";
+import { nodesNamed, outcomeOf, writesIn } from "../../support/world/lacking.ts";
 import { afterFirst, minute, offerIn, startCluster, storageFindings } from "./cluster-with-storage.ts";
 
 async function clusterWithDatabase(nodes?: readonly string[]) {
@@ -38,6 +38,12 @@ describe("`reboot all` with CloudNativePG", () => {
     const { prepare, operate } = await clusterWithDatabase(["m2"]);
     expect(storageFindings(await prepare("reboot all"))).toEqual([]);
     expect(outcomeOf(await operate("reboot all"))).toBe("succeeded");
+  });
+
+  it("doesn't hold the only node for a database that the API server can't reach", async () => {
+    const { world, operate } = await startCluster({ nodes: nodesNamed("m1") });
+    new CloudNativePg(world, ["m1", "m1"]).unreachable.add("db-1").add("db-2");
+    expect(outcomeOf(await operate("reboot all --accept-downtime"))).toBe("succeeded");
   });
 
   it("stops before the primary's node if a replica is cut off after its reboot", async () => {
