@@ -87,7 +87,8 @@ export async function askController(
   if (!(answer instanceof UserError)) return { ...answer, isRestarting };
 
   const hint = [answer.hint, offerCheck(system)].filter(Boolean).join(" ");
-  if (!isRestarting) throw new UserError(answer.message, { code: answer.code, hint, cause: answer });
+  if (!isRestarting || agents.length === 0)
+    throw new UserError(answer.message, { code: answer.code, hint, cause: answer });
 
   // The controller of a cluster with one node only returns after the uncordon. Without it, no volume gains a copy.
   const isDown = !servers.some(isReady);

@@ -8,16 +8,16 @@
  */
 
 import { revertHint } from "../../health/repair.ts";
-import { shortList } from "../../shared/plain-text.ts";
 import { isFinal, type Reason } from "../state/operation.ts";
 import { isUndoing, openChangeOf } from "../state/operation-record.ts";
 import { commandToRevert } from "../state/revert-hint.ts";
-import { describeAffectedNodes, isUndone, nextToUndo, summarizeAffectedNodes } from "./affected-nodes.ts";
+import { describeAffectedNodes, nextToUndo, summarizeAffectedNodes } from "./affected-nodes.ts";
 import { waitsForApps } from "./await-apps.ts";
 import { findHolds, waitsForStorage } from "./await-storage.ts";
 import { canRevert, revertRebootsRunner } from "./can-revert.ts";
-import { describeLateFailure, findBroken, findDegraded, firstBroken, unreachableHint } from "./changed-nodes.ts";
+import { describeLateFailure, findBroken, firstBroken } from "./changed-nodes.ts";
 import { isTolerated } from "./classify-failure.ts";
+import { endAfterUndo } from "./end-after-undo.ts";
 import { findBrokenChecks, findSuspects, toWait } from "./failing-checks.ts";
 import { isReverting } from "./revert-first.ts";
 import type { Action, Decision, Failure, Wait } from "./rollout.ts";
@@ -57,34 +57,6 @@ export function reconcileFailures(scope: RolloutScope, now: number): Decision | 
     return blameRestOfBatch(scope, now) ?? handleEarlierNodes(serious, scope) ?? waitOrStop(serious, scope, now);
   // Check the earlier nodes before pausing. The timeout may be due to an earlier node that the change broke.
   return watchBroken(scope) ?? endAfterUndo(first, scope) ?? pauseOnceAppsStart(timeoutReason(first), scope, now);
-}
-
-/**
- * Ends a rollout that has undone a change, because a verified node failed. That node has recovered since, or is
- * unreachable. Either can have another cause, so the operation only fails if the same node failed in an earlier run too.
- */
-function endAfterUndo(failure: Failure, scope: RolloutScope): Decision | undefined {
-  const { journal, state, nodes } = scope;
-  const undone = [...nodes.values()].filter(isUndone).map(({ name }) => name);
-  // Either `blameLost` has found the failure, or it has interrupted the task of a node that is undone now.
-  const isLateFailure = failure.action === undefined || undone.some((name) => state.failures.has(name));
-  if (undone.length === 0 || !isLateFailure) return undefined;
-
-  const [unreachable] = findDegraded(scope).keys();
-  const recovery = unreachable ? "" : ", and all changed nodes are healthy again";
-  const message = `${failure.message}. The change was rolled back on ${shortList(undone, 10)}${recovery}`;
-  const hint = unreachable
-    ? unreachableHint(unreachable.observed.node)
-    : `Run \`continue\` to retry the change. ${revertHint}`;
-
-  const { earlier = [], current = [] } = Object.groupBy(journal.carryover.inconclusiveAttempts, ({ at }) =>
-    at < state.startedAt ? "earlier" : "current",
-  );
-  const isRepeat = current.some(({ node }) => earlier.some((attempt) => attempt.node === node));
-  if (!isRepeat) return pause(timeoutReason({ message, hint }), scope);
-
-  const reason = { code: "node_failed", message: `${message}. An earlier attempt failed too`, hint };
-  return { kind: "stop", reason, failed: new Map() };
 }
 
 /**
