@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import packageJson from "../../package.json" with { type: "json" };
 import { realClock } from "../adapters/clock/real-clock.ts";
+import { decodeFile } from "../shared/decode-text.ts";
 import { UserError } from "../shared/errors.ts";
 import { useProxy } from "../shared/proxy/use-proxy.ts";
 import type { BotOptions } from "./options/bot-options.ts";
@@ -24,7 +25,9 @@ export async function main(): Promise<void> {
   if (argument?.startsWith("-") || rest.length > 0) return end(exit.misused, process.stderr, unknownArgument);
 
   try {
-    const read = readOptions(await findVariables(process.env, argument), (path) => readFileSync(path, "utf8"));
+    const read = readOptions(await findVariables(process.env, argument), (path) =>
+      decodeFile(readFileSync(path), path),
+    );
     if (read.kind === "problems") return end(exit.misused, process.stderr, formatProblems(read.problems));
     await run(read.options);
   } catch (error) {

@@ -150,7 +150,7 @@ describe("redact", () => {
         const decoded = Buffer.from(stdout.replace(/[^\w+/]/g, ""), "base64");
         expect(`${stdout}${stderr}${decoded}`.replaceAll("\0", "")).not.toMatch(anySecret);
         expect({ code, stdout, stderr }).toMatchObject(
-          code === 0 ? {} : { code: 1, stdout: "", stderr: expect.stringContaining("Cannot redact input: ") },
+          code === 0 ? {} : { code: 1, stdout: "", stderr: expect.stringMatching(/Cannot (read|redact) input: /) },
         );
       },
     );

@@ -2,6 +2,7 @@
 
 import { createPrivateKey, type KeyObject } from "node:crypto";
 import { readFile } from "node:fs/promises";
+import { decodeFile } from "../../shared/decode-text.ts";
 import { systemErrorCode, UserError } from "../../shared/errors.ts";
 
 export interface AppCredentials {
@@ -42,12 +43,11 @@ export async function readAppCredentials(environment: AppEnvironment): Promise<A
 }
 
 async function readKeyFile(path: string): Promise<string> {
-  try {
-    return await readFile(path, "utf8");
-  } catch (cause) {
+  const bytes = await readFile(path).catch((cause: unknown) => {
     const code = systemErrorCode(cause) || "unknown error";
     throw invalid(`cannot read PRIVATE_KEY_PATH (${code})`, "Set it to the App's .pem file.", cause);
-  }
+  });
+  return decodeFile(bytes, path);
 }
 
 function checkKey(name: string, text: string): string {

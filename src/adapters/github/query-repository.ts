@@ -1,4 +1,5 @@
 import { blobId } from "../../shared/blob-id.ts";
+import { decodeText, withoutLoneCr } from "../../shared/decode-text.ts";
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { isUnavailable } from "./github-error.ts";
 
@@ -62,11 +63,12 @@ export async function queryFile(github: GitHub, file: string, options: GitHubCal
 }
 
 /**
- * Returns a blob's text without a byte order mark, or undefined if the text doesn't hash to the blob's ID.
+ * Returns a blob's text as `decodeFile` would, or undefined if it isn't text or doesn't hash to the blob's ID.
  *
  * GitHub truncates text at 512,000 bytes, converts other encodings, and returns no text for files that look binary.
  */
 export function exactText(blob: QueriedBlob | undefined, id = blob?.oid): string | undefined {
   const text = blob?.text;
-  return typeof text === "string" && blobId(text) === id ? text.replace(/^\uFEFF/, "") : undefined;
+  const decoded = typeof text === "string" && blobId(text) === id ? decodeText(Buffer.from(text)) : undefined;
+  return decoded && withoutLoneCr(decoded);
 }

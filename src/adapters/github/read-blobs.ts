@@ -5,6 +5,7 @@
  * `export-ignore` and `export-subst`.
  */
 
+import { decodeFile } from "../../shared/decode-text.ts";
 import { UserError } from "../../shared/errors.ts";
 import { once } from "../../shared/memoize.ts";
 import { chooseBatch } from "./choose-batch.ts";
@@ -39,7 +40,7 @@ const maxPrefetchBytes = 32 * 1024 * 1024;
 /**
  * Reads a file's text, and prefetches other files of the tree that may be needed next.
  *
- * @throws UserError `github_failed`, or `config_invalid` if the file isn't UTF-8
+ * @throws UserError `github_failed`, or `config_invalid` if the file isn't text
  */
 export function readBlob(github: GitHub, file: TreeEntry, tree: Tree, options: GitHubCallOptions): Promise<string> {
   const blobs = blobsOf(github);
@@ -109,13 +110,5 @@ async function readThroughRest(github: GitHub, { path, sha }: TreeEntry, options
   const { rest, repo } = await openApi(github, options);
   const call = limitSingleRead(github, () => rest.git.getBlob({ ...repo, file_sha: sha }), options);
   const { data } = await awaitApi(call, `read ${path}`, "contents: read");
-  try {
-    return new TextDecoder("utf-8", { fatal: true }).decode(Buffer.from(data.content, "base64"));
-  } catch (cause) {
-    throw new UserError(`Cannot read ${path}: it is not UTF-8 text`, {
-      code: "config_invalid",
-      location: { file: path },
-      cause,
-    });
-  }
+  return decodeFile(Buffer.from(data.content, "base64"), path, "config_invalid");
 }

@@ -19,7 +19,7 @@ const maxLargeFiles = 256;
 
 /**
  * Opens the files of a commit through GitHub's API, without a checkout. They are fetched in bulk.
- * Reading refuses symbolic links, submodules, large files and anything that isn't UTF-8.
+ * Reading refuses symbolic links, submodules, large files and anything that isn't text.
  */
 export function openRepositoryFiles(
   github: GitHub,

@@ -1,6 +1,7 @@
 import { readFile, realpath, stat } from "node:fs/promises";
 import { join, resolve, sep } from "node:path";
 import type { SecretLookup, SecretStore } from "../../desired/secrets/secret-store.ts";
+import { decodeText, notText } from "../../shared/decode-text.ts";
 import { systemErrorCode, UserError } from "../../shared/errors.ts";
 import { findValues, missing } from "./find-values.ts";
 
@@ -71,7 +72,9 @@ async function readInside(root: string, name: string): Promise<SecretLookup | un
     const found = await stat(file);
     if (!found.isFile()) return undefined;
     if (found.size > maxBytes) return missing(`its file is larger than ${maxBytes} bytes`);
-    return { kind: "found", value: new TextDecoder("utf-8", { fatal: true }).decode(await readFile(file)) };
+
+    const value = decodeText(await readFile(file));
+    return value === undefined ? missing(`its file ${notText}`) : { kind: "found", value };
   } catch (error) {
     return explain(error);
   }
@@ -85,8 +88,6 @@ function explain(error: unknown): SecretLookup | undefined {
     case "EACCES":
     case "EPERM":
       return missing("permission to read its file is denied");
-    case "ERR_ENCODING_INVALID_ENCODED_DATA":
-      return missing("its file isn't UTF-8 text");
     default:
       throw error;
   }

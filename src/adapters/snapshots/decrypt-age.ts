@@ -1,4 +1,5 @@
 import { readFile } from "node:fs/promises";
+import { decodeFile } from "../../shared/decode-text.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { Environment } from "../../shared/proxy/choose-proxy.ts";
 
@@ -10,7 +11,9 @@ export async function readIdentities(name: string, environment: Environment): Pr
   const path = environment[fileVariable];
   // Don't show the path. It could be a key that was set by mistake.
   const unreadable = () => Promise.reject(keyError(name, `the file in ${fileVariable} can't be read`));
-  const text = environment[keyVariable] || (path ? await readFile(path, "utf8").catch(unreadable) : "");
+  const readKeyFile = async (file: string) =>
+    decodeFile(await readFile(file).catch(unreadable), file, "snapshot_key_invalid");
+  const text = environment[keyVariable] || (path ? await readKeyFile(path) : "");
 
   const identities = text.match(/AGE-SECRET-KEY-[A-Z0-9-]+/g);
   if (identities === null) throw keyError(name, "no age private key is set");

@@ -4,6 +4,7 @@ import { readdir, readFile, rm } from "node:fs/promises";
 import { homedir } from "node:os";
 import { dirname, join } from "node:path";
 import { parseEnv } from "node:util";
+import { decodeFile } from "../../shared/decode-text.ts";
 import { ignoreMissing } from "../../shared/errors.ts";
 import { writeFileAtomically } from "./write-file.ts";
 
@@ -24,8 +25,8 @@ export async function listBotFiles(environment: Variables): Promise<readonly str
 
 /** Reads the variables in a file, or returns undefined if it doesn't exist. */
 export async function readAppFile(path: string): Promise<Variables | undefined> {
-  const text = await readFile(path, "utf8").catch(ignoreMissing);
-  return text === undefined ? undefined : { ...parseEnv(text) };
+  const bytes = await readFile(path).catch(ignoreMissing);
+  return bytes && { ...parseEnv(decodeFile(bytes, path)) };
 }
 
 /** Creates the file's folder, and hides it from Git, because a home folder can be a repository. */

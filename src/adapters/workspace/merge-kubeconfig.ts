@@ -3,6 +3,7 @@ import { X509Certificate } from "node:crypto";
 import { readFile, realpath } from "node:fs/promises";
 import { parseDocument } from "yaml";
 import * as z from "zod/mini";
+import { decodeFile } from "../../shared/decode-text.ts";
 import { systemErrorCode, UserError } from "../../shared/errors.ts";
 import { writeFileAtomically } from "./write-file.ts";
 
@@ -29,11 +30,12 @@ const caField = "certificate-authority-data";
  * @throws UserError `input_invalid` if the file exists and isn't a kubeconfig
  */
 export async function readKubeconfigFile(path: string) {
-  const text = await readFile(path, "utf8").catch((error: unknown) => {
-    if (systemErrorCode(error) === "ENOENT") return "";
+  const bytes = await readFile(path).catch((error: unknown) => {
+    if (systemErrorCode(error) === "ENOENT") return new Uint8Array();
     throw cannotSave(path, `it can't be read (${systemErrorCode(error)})`);
   });
 
+  const text = decodeFile(bytes, path);
   const document = parseDocument(text.trim() === "" ? "apiVersion: v1\nkind: Config\n" : text, { compat: "yaml-1.1" });
   const content = document.errors.length === 0 ? schema.safeParse(document.toJS()).data : undefined;
   if (content === undefined) throw cannotSave(path, "it isn't a valid kubeconfig");

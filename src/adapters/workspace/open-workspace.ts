@@ -2,6 +2,7 @@ import type { Dirent } from "node:fs";
 import { readdir, readFile, realpath, stat } from "node:fs/promises";
 import { isAbsolute, join, relative, resolve, sep } from "node:path";
 import type { ListOptions, RepositoryFiles } from "../../desired/cluster/repository-files.ts";
+import { decodeFile } from "../../shared/decode-text.ts";
 import { systemErrorCode, UserError } from "../../shared/errors.ts";
 import { isInside } from "../../shared/search-path.ts";
 
@@ -41,15 +42,7 @@ async function readText(root: string, path: string, signal: AbortSignal | undefi
   const stats = await stat(file);
   if (!stats.isFile()) return undefined;
   if (stats.size > maxBytes) throw refused(path, `it is larger than ${maxBytes} bytes`);
-  return decode(path, await readFile(file, { signal }));
-}
-
-function decode(path: string, bytes: Uint8Array): string {
-  try {
-    return new TextDecoder("utf-8", { fatal: true }).decode(bytes);
-  } catch {
-    throw refused(path, "it isn't UTF-8 text");
-  }
+  return decodeFile(await readFile(file, { signal }), path);
 }
 
 async function listFiles(root: string, directory: string, { signal, links }: ListOptions): Promise<readonly string[]> {

@@ -3,6 +3,8 @@
 import * as z from "zod/mini";
 import { parsePrivateKey } from "../../adapters/github/app-credentials.ts";
 import { webhookPath } from "../../shared/app-needs.ts";
+import { notText } from "../../shared/decode-text.ts";
+import { UserError } from "../../shared/errors.ts";
 import { type BotOptions, logLevels, type OptionProblem } from "./bot-options.ts";
 import { type OptionName, optionTable } from "./option-table.ts";
 
@@ -92,8 +94,9 @@ function readPrivateKey(
 
   try {
     return parseKey(readFile(path), "PRIVATE_KEY_PATH");
-  } catch {
-    return toProblem("PRIVATE_KEY_PATH", "points to a file that cannot be read");
+  } catch (error) {
+    const reason = error instanceof UserError ? notText : "cannot be read";
+    return toProblem("PRIVATE_KEY_PATH", `points to a file that ${reason}`);
   }
 }
 

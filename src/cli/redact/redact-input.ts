@@ -21,14 +21,9 @@ export interface RedactedInput {
 /**
  * Redacts a machine config, the output of `talosctl get machineconfig`, other YAML, or a log.
  *
- * @throws UserError `config_invalid` if the input holds a config in any other form, and `input_invalid` if it isn't text
+ * @throws UserError `config_invalid` if the input holds a config in any other form
  */
 export function redactInput(input: string, file: string): RedactedInput {
-  if (input.includes("\0")) {
-    const message = `Cannot redact ${file}: it is binary, or UTF-16 without a byte order mark`;
-    throw new UserError(message, { code: "input_invalid", hint: "Save it as UTF-8 text." });
-  }
-
   const text = stripVTControlCharacters(input).replace(/\r\n?/g, "\n");
   const configs = findLiveConfigs(text, file) ?? [text];
   const results = [...new Set(configs)].map((config) => redactText(config, file));

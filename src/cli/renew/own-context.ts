@@ -9,6 +9,7 @@ import { type ClientCertificate, readCertificate } from "../../adapters/talos/ta
 import type { SignedClient } from "../../adapters/talos/talosconfig/sign-certificate.ts";
 import { writeFileAtomically } from "../../adapters/workspace/write-file.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
+import { decodeFile } from "../../shared/decode-text.ts";
 import { systemErrorCode, UserError } from "../../shared/errors.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import { talosconfigSearch, withContextOption } from "../terminal/open-repository.ts";
@@ -52,7 +53,7 @@ function trusts({ authorities = "" }: TalosContext, { certificate }: TalosAuthor
 export async function replaceOwnCertificate({ path, context }: OwnContext, client: SignedClient): Promise<void> {
   try {
     // Read again, because another cluster's context may just have been renewed.
-    const document = parseDocument(await readFile(path, "utf8"));
+    const document = parseDocument(decodeFile(await readFile(path), path));
     document.setIn(["contexts", context.name, "crt"], btoa(client.certificate));
     document.setIn(["contexts", context.name, "key"], btoa(client.key));
 

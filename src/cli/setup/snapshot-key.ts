@@ -3,6 +3,7 @@ import { homedir } from "node:os";
 import { basename, join } from "node:path";
 import { generateX25519Identity, identityToRecipient } from "age-encryption";
 import { writeFileAtomically } from "../../adapters/workspace/write-file.ts";
+import { decodeFile } from "../../shared/decode-text.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import type { SetupState } from "./setup-state.ts";
 import type { SetupStep } from "./setup-step.ts";
@@ -49,6 +50,6 @@ async function readLastKey(folder: string, prefix: string) {
   const files = await Promise.all(paths.map(async (path) => ({ path, savedMs: (await stat(path)).mtimeMs })));
 
   const [last] = files.toSorted((a, b) => b.savedMs - a.savedMs);
-  const identity = last && /^AGE-SECRET-KEY-1\w+$/m.exec(await readFile(last.path, "utf8"))?.[0];
+  const identity = last && /^AGE-SECRET-KEY-1\w+$/m.exec(decodeFile(await readFile(last.path), last.path))?.[0];
   return identity ? { identity, path: last.path } : undefined;
 }

@@ -1,15 +1,15 @@
 import { createReadStream } from "node:fs";
 import { resolve } from "node:path";
 import { addAbortSignal, type Readable } from "node:stream";
-import { legacyHookDecode } from "@exodus/bytes/encoding-lite.js";
 import { writeFileAtomically } from "../../adapters/workspace/write-file.ts";
+import { decodeFile } from "../../shared/decode-text.ts";
 import { systemErrorCode, UserError } from "../../shared/errors.ts";
 import type { CommandCall } from "./command.ts";
 
 /** The input size limit, which exceeds any config or template but stops endless files such as /dev/zero. */
 const maxBytes = 32 * 1024 * 1024;
 
-/** Reads a file, or stdin for `-`. The file can be outside the repository, and in UTF-16 with a byte order mark. */
+/** Reads a file, or stdin for `-`. The file can be outside the repository. */
 export async function readInput(path: string, directory: string, signal: AbortSignal): Promise<string> {
   if (path === "-") return readText("stdin", addAbortSignal(signal, process.stdin));
 
@@ -29,7 +29,7 @@ async function readText(name: string, stream: Readable): Promise<string> {
     if (bytes <= maxBytes) continue;
     throw new UserError(`Cannot read ${name}: it is larger than ${maxBytes} bytes`, { code: "input_invalid" });
   }
-  return legacyHookDecode(Buffer.concat(chunks));
+  return decodeFile(Buffer.concat(chunks), name);
 }
 
 /** Turns common file system errors into a `UserError`. */

@@ -1,4 +1,5 @@
 import { Composer, type CST, isMap, isScalar, isSeq, Lexer, LineCounter, Parser, YAMLParseError } from "yaml";
+import { withoutLoneCr } from "../../shared/decode-text.ts";
 import { memoize } from "../../shared/memoize.ts";
 
 /** Limits memory use. A token takes a few hundred bytes, and a key with its value is about eight tokens. */
@@ -17,7 +18,9 @@ export const parseDocuments = createParser({ merge: false });
 export const parseWithMergeKeys = createParser({ merge: true });
 
 function createParser({ merge }: { readonly merge: boolean }) {
-  return memoize((text) => {
+  return memoize((source) => {
+    // The library doesn't end a line at a lone CR, but YAML does: https://yaml.org/spec/1.2.2/#54-line-break-characters
+    const text = withoutLoneCr(source);
     const lineCounter = new LineCounter();
     // The schema applies even to a document that declares %YAML 1.1. The library's check for unique keys is quadratic.
     const composer = new Composer({ merge, schema: "core", uniqueKeys: false, logLevel: "silent" });

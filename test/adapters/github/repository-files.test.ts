@@ -63,10 +63,11 @@ describe("openRepositoryFiles() in bulk", () => {
   });
 
   it.each([
-    { name: "cuts", text: "x".repeat(600_000) },
-    { name: "takes to be binary", text: "a: \0\n" },
-  ])("reads a file alone that GraphQL $name", async ({ text }) => {
-    const test = await startTestGitHub({ files: { "a.yaml": text } });
+    { name: "cuts", text: "x".repeat(600_000), encoding: "utf8" },
+    { name: "takes to be binary", text: "a: 1\n", encoding: "utf16le" },
+  ] as const)("reads a file alone that GraphQL $name", async ({ text, encoding }) => {
+    const content = Buffer.from(`\uFEFF${text}`, encoding);
+    const test = await startTestGitHub({ files: { "a.yaml": { mode: "100644", content } } });
 
     expect(await readInTurn(test, ["a.yaml"])).toEqual({ "a.yaml": text });
     expect(kindsOfCalls(test.server)).toEqual(["trees", "graphql", "blobs"]);

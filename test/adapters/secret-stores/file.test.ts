@@ -16,7 +16,7 @@ async function start() {
   await writeFile(join(directory, "talos", "token"), "t0k3n\n");
   await writeFile(join(directory, "talos.json"), '{"token": "shadowed", "ca": "c4"}');
   await writeFile(join(directory, "large"), "x".repeat(1024 * 1024 + 1));
-  await writeFile(join(directory, "binary"), Buffer.from([0xff, 0xfe]));
+  await writeFile(join(directory, "binary"), Buffer.from([0xc3, 0x28]));
   await symlink(join(folder, "outside"), join(directory, "link"));
   await symlink(folder, join(directory, "up"));
   await symlink(join(directory, "talos", "token"), join(directory, "inner"));

@@ -24,10 +24,10 @@ test.for([
 });
 
 test.for([
-  ["a.tf", '\uFEFFvariable "talos_version" {\r\n  default = "1.13.9"\r\n}'],
-  ["a.env", "\uFEFFtalos_version=1.13.9\r\n"],
+  ["a.tf", 'variable "talos_version" {\r\n  default = "1.13.9"\r\n}'],
+  ["a.env", "talos_version=1.13.9\r\n"],
   ["a.yaml", "a: &v 1.13.8\nb: &v 1.13.9\ntalos_version: *v\nc: &v 1.13.10"],
-] as const)("reads %s with a byte order mark or an alias", async ([file, text]) => {
+] as const)("reads %s with CRLF line ends or an alias", async ([file, text]) => {
   expect((await read(file, text)).talos?.version).toBe("v1.13.9");
 });
 

@@ -4,6 +4,7 @@
  */
 import { readFile } from "node:fs/promises";
 import { isAbsolute, join } from "node:path";
+import { decodeFile } from "../../../shared/decode-text.ts";
 import { systemErrorCode, UserError } from "../../../shared/errors.ts";
 
 /**
@@ -39,8 +40,8 @@ export function talosconfigPlaces(search: TalosconfigSearch): readonly string[] 
 export async function findTalosconfig(search: TalosconfigSearch): Promise<{ path: string; text: string }> {
   const places = talosconfigPlaces(search);
   for (const path of places) {
-    const text = await readIfPresent(path);
-    if (text !== undefined) return { path, text };
+    const bytes = await readIfPresent(path);
+    if (bytes !== undefined) return { path, text: decodeFile(bytes, path, "talosconfig_invalid") };
   }
 
   throw new UserError(`Cannot find a talosconfig: there is no file at ${places.map(describePlace).join(", ")}`, {
@@ -66,9 +67,9 @@ function talosFolder({ TALOS_HOME, home }: TalosconfigSearch): string | undefine
 
 const reasons: Readonly<Record<string, string>> = { EISDIR: "it is a folder", EACCES: "permission denied" };
 
-async function readIfPresent(path: string): Promise<string | undefined> {
+async function readIfPresent(path: string): Promise<Uint8Array | undefined> {
   try {
-    return await readFile(path, "utf8");
+    return await readFile(path);
   } catch (error) {
     const code = systemErrorCode(error) || "unknown error";
     if (code === "ENOENT" || code === "ENOTDIR") return undefined;

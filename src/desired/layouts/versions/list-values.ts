@@ -12,8 +12,7 @@ import { isTooLong, type NamedValue } from "./named-value.ts";
  *
  * @throws UserError `version_invalid` if the file's syntax is wrong. It never quotes the file.
  */
-export function listValues(file: string, content: string): readonly NamedValue[] {
-  const text = content.replace(/^\uFEFF/, "");
+export function listValues(file: string, text: string): readonly NamedValue[] {
   if (/\.(ya?ml|json)$|(^|\/)(group|host)_vars\/[^.]*$/.test(file)) return listYamlValues(file, text);
   if (/\.(tf|tofu|tfvars|hcl)$/.test(file)) return listHclValues(text);
   if (file.endsWith(".toml")) return listTomlValues(file, text);
