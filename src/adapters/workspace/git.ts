@@ -1,29 +1,22 @@
 /** Reads the revisions and the working tree of a local repository by running `git`. */
 
 import { execFile } from "node:child_process";
-import { existsSync } from "node:fs";
 import { realpath } from "node:fs/promises";
-import { dirname, join, posix, relative, resolve, sep } from "node:path";
+import { join, posix, relative, sep } from "node:path";
 import { promisify } from "node:util";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
 import { systemErrorCode, UserError } from "../../shared/errors.ts";
 import { type GitEntryKind, gitEntryKind } from "../../shared/git-entry-kind.ts";
-import { pathOutside } from "../../shared/search-path.ts";
+import { once } from "../../shared/memoize.ts";
+import { findCheckout, gitCommand } from "./git-command.ts";
+import { readBlob } from "./read-blob.ts";
 
 const run = promisify(execFile);
-const maxFileBytes = 4 * 1024 * 1024;
 const maxListBytes = 64 * 1024 * 1024;
 /** How many links one path may pass through. Links can form a loop. */
 const maxLinks = 8;
 
 export const remoteRefs = "refs/remotes/origin";
-
-const gitOptions = [
-  // The user may be working in this tree.
-  "--no-optional-locks",
-  // A branch can commit a folder that looks like a repository, with its own HEAD and programs.
-  ...["-c", "safe.bareRepository=explicit"],
-];
 
 export interface GitEntry {
   readonly path: string;
@@ -54,18 +47,19 @@ export async function openGitRevision(folder: string, revision: string): Promise
   };
 
   let tree: Promise<ReadonlyMap<string, GitEntry>> | undefined;
+  // All calls share the listing, so one call's signal must not cancel it.
+  const listAll = () => {
+    tree ??= listTree("", undefined).then((entries) => new Map(entries.map((entry) => [entry.path, entry])));
+    return tree;
+  };
   return {
     revision: sha,
-    async read(path, { signal } = {}) {
-      // All reads share the listing, so one read's signal must not cancel it.
-      tree ??= listTree("", undefined).then((entries) => new Map(entries.map((entry) => [entry.path, entry])));
-      return readEntry(path, await tree, (entry) => readBlob(folder, entry, signal));
+    read: async (path, { signal } = {}) => readEntry(path, await listAll(), (entry) => readBlob(folder, entry, signal)),
+    async list(directory, { signal, links } = {}) {
+      const entries = directory === "" ? [...(await listAll()).values()] : await listTree(directory, signal);
+      return entries.map(({ path, kind }) => (links && kind !== "file" ? `${path}/` : path)).sort();
     },
-    list: async (directory, { signal, links } = {}) =>
-      (await listTree(directory, signal))
-        .map(({ path, kind }) => (links && kind !== "file" ? `${path}/` : path))
-        .sort(),
-    ids: async ({ signal } = {}) => new Map((await listTree("", signal)).map(({ path, id }) => [path, id])),
+    ids: async () => new Map([...(await listAll())].map(([path, { id }]) => [path, id])),
   };
 }
 
@@ -96,16 +90,6 @@ export async function readEntry(
   return file?.kind === "file" ? readContent(file) : undefined;
 }
 
-/** Reads an entry's content from Git's objects. Throws if Git can't, as in a partial clone that is offline. */
-export async function readBlob(folder: string, { path, id }: GitEntry, signal?: AbortSignal): Promise<string> {
-  const text = await runGit(folder, ["cat-file", "blob", id], maxFileBytes, signal);
-  if (text !== undefined) return text;
-  throw new UserError(`Cannot read ${path}: git failed`, {
-    code: "input_invalid",
-    hint: `Run \`git cat-file -t ${id.slice(0, 12)}\` to see why.`,
-  });
-}
-
 /**
  * Opens the merge base of HEAD and `revision`, which is what a pull request to `revision` would be compared with.
  *
@@ -120,7 +104,10 @@ export async function openMergeBase(folder: string, revision: string): Promise<R
   return common === undefined ? tip : openGitRevision(folder, common.trim());
 }
 
-/** Hides the files that Git ignores from a working tree, because ignored files can hold decrypted secrets. */
+/**
+ * Hides the files that Git ignores from a working tree, because ignored files can hold decrypted secrets.
+ * Like a commit, the result doesn't change: each file and each folder is only read once.
+ */
 export async function withoutIgnored(folder: string, files: RepositoryFiles): Promise<RepositoryFiles> {
   const listed = await runGit(folder, ["ls-files", "-z", "--cached", "--others", "--exclude-standard"]);
   if (listed === undefined) throw cannotList("the files of the working tree");
@@ -129,18 +116,32 @@ export async function withoutIgnored(folder: string, files: RepositoryFiles): Pr
   // Git lists a link or a submodule, but not the files below it.
   const isListedOrBelowListed = (path: string): boolean =>
     paths.has(path) || (path.lastIndexOf("/") > 0 && isListedOrBelowListed(posix.dirname(path)));
+  const root = await realpath(folder);
+
+  const readListed = async (path: string) => {
+    const text = isListedOrBelowListed(posix.normalize(path)) ? await files.read(path) : undefined;
+    if (text === undefined) return undefined;
+
+    // A tracked link can point to an ignored file, or to its folder.
+    const target = relative(root, await realpath(join(folder, path)));
+    return isListedOrBelowListed(target.split(sep).join("/")) ? text : undefined;
+  };
+  const listListed = async (directory: string, links: boolean) =>
+    (await files.list(directory, { links })).filter((path) => isListedOrBelowListed(path.replace(/\/$/, "")));
+
+  // Callers share the results, so one caller's signal must not cancel them.
+  const texts = new Map<string, Promise<string | undefined>>();
+  const listings = new Map<string, Promise<readonly string[]>>();
   return {
     revision: files.revision,
-    async read(path, options) {
-      const text = isListedOrBelowListed(posix.normalize(path)) ? await files.read(path, options) : undefined;
-      if (text === undefined) return undefined;
-
-      // A tracked link can point to an ignored file, or to its folder.
-      const target = relative(await realpath(folder), await realpath(join(folder, path)));
-      return isListedOrBelowListed(target.split(sep).join("/")) ? text : undefined;
+    async read(path, { signal } = {}) {
+      signal?.throwIfAborted();
+      return once(texts, path, () => readListed(path));
     },
-    list: async (directory, options) =>
-      (await files.list(directory, options)).filter((path) => isListedOrBelowListed(path.replace(/\/$/, ""))),
+    async list(directory, { signal, links = false } = {}) {
+      signal?.throwIfAborted();
+      return once(listings, `${links}:${directory}`, () => listListed(directory, links));
+    },
   };
 }
 
@@ -156,10 +157,9 @@ function parseTree(listed: string, prefix: string): readonly GitEntry[] {
 
 /** Runs git in the folder, and returns its output. Returns undefined if git exits with an error. */
 export async function runGit(folder: string, args: readonly string[], maxBuffer = maxListBytes, signal?: AbortSignal) {
-  // A branch could plant its own `git` in a folder of the PATH that is inside the checkout.
-  const env = { ...process.env, PATH: pathOutside(findCheckout(folder), process.env["PATH"]) };
+  const command = gitCommand(folder, args);
   try {
-    return (await run("git", [...gitOptions, "-C", folder, ...args], { env, maxBuffer, signal })).stdout;
+    return (await run("git", command.args, { env: command.env, maxBuffer, signal })).stdout;
   } catch (error) {
     const hasExitCode = error instanceof Error && "code" in error && typeof error.code === "number";
     if (hasExitCode) return undefined;
@@ -212,13 +212,6 @@ export async function readHead(folder: string): Promise<Head | undefined> {
  */
 export function isInRepository(folder: string): boolean {
   return findCheckout(folder) !== undefined;
-}
-
-/** Finds the top folder of the working tree that the folder is in. */
-export function findCheckout(folder: string): string | undefined {
-  const path = resolve(folder);
-  if (existsSync(join(path, ".git"))) return path;
-  return path === dirname(path) ? undefined : findCheckout(dirname(path));
 }
 
 /** Tells whether all tracked files of the working tree equal those of the commit, also outside the folder. */

@@ -2,7 +2,8 @@ import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts"
 import { blobId } from "../../shared/blob-id.ts";
 import { UserError } from "../../shared/errors.ts";
 import { gitEntryKind } from "../../shared/git-entry-kind.ts";
-import { type GitEntry, isInRepository, readBlob, readEntry, runGit } from "./git.ts";
+import { type GitEntry, isInRepository, readEntry, runGit } from "./git.ts";
+import { readBlob } from "./read-blob.ts";
 
 /**
  * Limits a working tree to what Git's index has. Ignored files, local edits and decrypted copies can hold secrets.
@@ -15,7 +16,7 @@ export async function onlyTracked(root: string, files: RepositoryFiles): Promise
   const index = await readIndex(root);
 
   const readContent = async (entry: GitEntry) => {
-    // Most files are unchanged, and starting git for each would be slow.
+    // Most files are unchanged, and a partial clone may not have their objects.
     const text = entry.kind === "file" ? await files.read(entry.path) : undefined;
     const isUnchanged = text !== undefined && blobId(text) === entry.id;
     return isUnchanged ? text : readBlob(root, entry);

@@ -9,8 +9,9 @@ import { connectApp } from "../../adapters/github/connect-app.ts";
 import { connectGitHub, type GitHub } from "../../adapters/github/connect-github.ts";
 import type { GitHubConnection } from "../../adapters/github/github-connection.ts";
 import { appFileOf, readAppFile } from "../../adapters/workspace/app-file.ts";
-import { findCheckout } from "../../adapters/workspace/git.ts";
+import { findCheckout } from "../../adapters/workspace/git-command.ts";
 import { readRemote } from "../../adapters/workspace/read-remote.ts";
+import { decodeFile } from "../../shared/decode-text.ts";
 import { UserError } from "../../shared/errors.ts";
 import { pathOutside } from "../../shared/search-path.ts";
 import type { CommandCall } from "../terminal/command.ts";
@@ -104,8 +105,8 @@ async function readToken({ options, environment, directory }: CommandCall): Prom
   const path = options.text("tokenFile");
   if (path === undefined) return environment["GITHUB_TOKEN"] || undefined;
 
-  const text = await readFile(resolve(directory, path), "utf8").catch(() => "");
-  const token = text.trim();
+  const bytes = await readFile(resolve(directory, path)).catch(() => new Uint8Array());
+  const token = decodeFile(bytes, path).trim();
   if (/^[\w.-]{1,1000}$/.test(token)) return token;
   throw new UserError(`Cannot read a token from ${path}`, {
     code: "input_invalid",

@@ -1,7 +1,7 @@
 import { execFileSync } from "node:child_process";
-import { mkdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { openGitRevision, withoutIgnored } from "../../../src/adapters/workspace/git.ts";
 import { openWorkspace } from "../../../src/adapters/workspace/open-workspace.ts";
 import { findChangedFiles } from "../../../src/desired/cluster/find-changed-files.ts";
@@ -9,14 +9,18 @@ import { blobId } from "../../../src/shared/blob-id.ts";
 import { memoryFiles } from "../../support/memory-files.ts";
 import { temporaryFolder } from "../../support/temporary-folder.ts";
 
-/** Commits three files and the given links, which map paths to targets, and then changes the working tree. */
-async function repository(links: Readonly<Record<string, string>> = {}) {
+/** Commits three files, the `others` and the given links, which map paths to targets, and then changes the working tree. */
+async function repository(
+  links: Readonly<Record<string, string>> = {},
+  others: Readonly<Record<string, string | Buffer>> = {},
+) {
   const folder = await temporaryFolder({ "a.yaml": "old\n", "talos/nodes/m 1.yaml": "node\n", "talos/ä.yaml": "" });
   const git = (...args: string[]) =>
     execFileSync("git", ["-C", folder, "-c", "user.name=t", "-c", "user.email=t@example.com", ...args], {
       encoding: "utf8",
     });
   for (const [path, target] of Object.entries(links)) symlinkSync(target, join(folder, path));
+  for (const [path, content] of Object.entries(others)) writeFileSync(join(folder, path), content);
   git("init", "-q", "-b", "main");
   git("add", ".");
   git("commit", "-qm", "first");
@@ -47,6 +51,33 @@ describe("openRevision()", () => {
     const { folder } = await repository({ "talos/link": target, "other-link": "a.yaml", "to-nodes": "talos/nodes" });
     const files = await openGitRevision(folder, "main");
     expect(await files?.read("talos/link")).toBe(text);
+  });
+
+  test("reads all files through one process", async () => {
+    const { folder } = await repository();
+    const trace = join(await temporaryFolder(), "trace");
+    vi.stubEnv("GIT_TRACE", trace);
+    onTestFinished(() => void vi.unstubAllEnvs());
+
+    const files = await openGitRevision(folder, "main");
+    await Promise.all(["a.yaml", "talos/nodes/m 1.yaml", "talos/ä.yaml"].map((path) => files?.read(path)));
+    expect(readFileSync(trace, "utf8").match(/git cat-file/g)).toHaveLength(1);
+  });
+
+  test("reads on after a file that is too large or not text, and decodes as in the working tree", async () => {
+    const long = "ä".repeat(200_000);
+    const contents = {
+      large: "a".repeat(4 * 1024 * 1024 + 1),
+      long,
+      latin1: Buffer.from("ä", "latin1"),
+      utf16: Buffer.from("\ufeffa\rb", "utf16le"),
+      empty: "",
+    };
+    const { folder } = await repository({}, contents);
+    const files = await openGitRevision(folder, "main");
+
+    const reads = Object.keys(contents).map((path) => files?.read(path).catch((error) => error.code));
+    expect(await Promise.all(reads)).toEqual(["input_invalid", long, "input_invalid", "a\nb", ""]);
   });
 
   test("doesn't take a file that Git can't read for a missing file", async () => {
