@@ -1,4 +1,4 @@
-import { atLeast } from "../../../talos/images/talos-version.ts";
+import { atLeast, parseTalosVersion } from "../../../talos/images/talos-version.ts";
 import { hasFeature } from "../../../talos/releases.ts";
 import { buildScalar } from "../../../talos/tree/build-map.ts";
 import { type ScalarNode, withGuess, withText } from "../../../talos/tree/config-node.ts";
@@ -32,6 +32,9 @@ export const isUnknown = ({ text }: ScalarNode): boolean => hasMark(text) || has
 function readVersion(key: string, talconfig: Talconfig, fallback?: string): ScalarNode {
   const { root, file, allowsPlaceholders } = talconfig;
   const node = talconfigPlainAt(root, key, talconfig);
+  if (node !== undefined && !isUnknown(node) && parseTalosVersion(node.text) === undefined) {
+    throw refusal(node, `Cannot use ${file}: ${key} isn't a version`, "Write it like v1.2.3, with a lowercase v.");
+  }
   if (node !== undefined) return withText(node, node.text);
   if (fallback !== undefined || allowsPlaceholders) return buildScalar(fallback ?? placeholder(key), { file });
   throw refusal(root, `Cannot use ${file}: ${key} is missing`, "Add the version that the nodes run.");
