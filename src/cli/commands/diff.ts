@@ -6,6 +6,7 @@ import { openWorkspace } from "../../adapters/workspace/open-workspace.ts";
 import type { Node } from "../../desired/cluster/cluster.ts";
 import { defaultSettingsPath } from "../../desired/cluster/cluster.ts";
 import type { Revisions } from "../../desired/cluster/repository-files.ts";
+import { readSettingsText } from "../../desired/settings/read-settings-text.ts";
 import type { SafePlan } from "../../diff/redaction/redacted.ts";
 import { openFactory, openPlanAccess } from "../../open-cluster.ts";
 import { planChanges } from "../../plan/plan-changes.ts";
@@ -68,7 +69,8 @@ async function planOffline(
   { allowNodes }: DiffLimit,
 ) {
   const isUnconfigured =
-    call.options.text("config") === undefined && (await repository.files.read(defaultSettingsPath)) === undefined;
+    call.options.text("config") === undefined &&
+    (await readSettingsText(repository.files, defaultSettingsPath, call)) === undefined;
   const pairs = isUnconfigured
     ? await detectPairs(call, { base, head })
     : [{ cluster: await readCluster(call, repository, call.args) }];

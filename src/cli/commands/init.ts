@@ -11,6 +11,7 @@ import { hasConfigs } from "../../desired/cluster/require-configs.ts";
 import { openRenderContext, type RenderContext } from "../../desired/config/open-render-context.ts";
 import { noteUnwatchedFiles } from "../../desired/layouts/unwatched-files.ts";
 import { readProposed } from "../../desired/settings/propose-clusters.ts";
+import { readSettingsText } from "../../desired/settings/read-settings-text.ts";
 import { logText } from "../../shared/plain-text.ts";
 import { findUpgraders } from "../init/find-upgraders.ts";
 import { noteUnreadFiles } from "../init/note-unread-files.ts";
@@ -37,7 +38,7 @@ export async function run(call: CommandCall): Promise<ExitCode> {
   const repository = await openRepository(call);
   const { root, files } = repository;
   const path = settingsPath(call, root);
-  const old = await files.read(path, call);
+  const old = await readSettingsText(files, path, call);
   const context = await openRenderContext(await onlyTracked(root, files), { signal });
   const settings = await findSettings(call, repository, context, { path, old });
   const { text, newFiles, alternative, notes = [] } = settings;

@@ -7,6 +7,7 @@ import { hasConfigs } from "../../desired/cluster/require-configs.ts";
 import type { DesiredState } from "../../desired/config/desired-node.ts";
 import { openRenderContext } from "../../desired/config/open-render-context.ts";
 import { readProposed } from "../../desired/settings/propose-clusters.ts";
+import { readSettingsText } from "../../desired/settings/read-settings-text.ts";
 import { desiredTarget } from "../../health/intent.ts";
 import { logLine } from "../../report/text/terminal.ts";
 import { formatLocation, type Note, UserError } from "../../shared/errors.ts";
@@ -49,7 +50,8 @@ export interface SetupLayout extends ProposedSettings {
 export async function findSetupLayout(call: CommandCall, { files, local }: SetupState): Promise<SetupLayout> {
   const { output } = call;
   const localText = await local.files.read(defaultSettingsPath, call);
-  const existing = (await files.read(defaultSettingsPath, call)) ?? localText;
+  const existing =
+    (await files.read(defaultSettingsPath, call)) ?? (await readSettingsText(local.files, defaultSettingsPath, call));
   if (localText !== undefined && localText !== existing) {
     output.say(
       `note: setup uses ${defaultSettingsPath} from GitHub, and your copy differs. Run git pull to update it, or merge your edits if you made any.`,

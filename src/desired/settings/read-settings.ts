@@ -20,6 +20,7 @@ import { layoutOf } from "../layouts/table.ts";
 import { checkOrder } from "./check-order.ts";
 import { findWrongRule } from "./find-wrong-rule.ts";
 import { parseSettingsYaml, validateSettings } from "./parse-settings.ts";
+import { readSettingsText } from "./read-settings-text.ts";
 import { type SettingsDocument, settingsError } from "./settings-problem.ts";
 import { toChecks } from "./to-checks.ts";
 import { isUsedBy, toLayer, toSources } from "./to-sources.ts";
@@ -39,7 +40,7 @@ export interface ReadSettingsOptions {
  */
 export async function readSettings(files: RepositoryFiles, options: ReadSettingsOptions = {}): Promise<Settings> {
   const path = options.path ?? defaultSettingsPath;
-  const text = await files.read(path, options);
+  const text = await readSettingsText(files, path, options);
   if (text === undefined) {
     throw new UserError(`Cannot find the settings: there is no ${path}`, {
       code: "settings_missing",
