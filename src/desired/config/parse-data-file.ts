@@ -21,7 +21,7 @@ export function parseDataFile(text: string, file: string, { asText = false } = {
   const isDotenv = /\.env(\.\w+)?$/.test(file) && !/\.(ya?ml|json|toml)$/.test(file);
   if (isDotenv) return parseEnv(text);
   if (file.endsWith(".toml")) return readToml(text, file);
-  const documents = parseYaml(text, { file }).map((document) => toData(document, asText));
+  const documents = parseYaml(text, { file, isSource: true }).map((document) => toData(document, asText));
   return documents.length > 1 ? documents : (documents[0] ?? null);
 }
 

@@ -67,7 +67,7 @@ export function parseJob({ file, text, when, timeoutSeconds, guards }: JobSettin
     });
   }
 
-  const [document, another] = parseYaml(text, { file });
+  const [document, another] = parseYaml(text, { file, isSource: true });
   if (document === undefined) throw invalid("it is empty", { file });
   if (another !== undefined) throw invalid("it has more than one document", another.origin ?? { file });
 

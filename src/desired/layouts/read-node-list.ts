@@ -2,7 +2,9 @@ import { Document, isNode } from "yaml";
 import * as z from "zod/mini";
 import { UserError } from "../../shared/errors.ts";
 import { movedFileHint } from "../../shared/init-hints.ts";
+import { findInvisible } from "../../talos/tree/find-invisible.ts";
 import { parseWithMergeKeys } from "../../talos/tree/parse-documents.ts";
+import { describeYamlProblem } from "../../talos/tree/yaml-problem.ts";
 import type { NodeEntry } from "../cluster/cluster.ts";
 import type { RepositoryFiles } from "../cluster/repository-files.ts";
 import type { DiscoveredNodes } from "./layout.ts";
@@ -36,10 +38,14 @@ async function readEntries<Item>(
   // SOPS turns a comment in a list into an item.
   const source = text?.replace(/^ *- ENC\[.*,type:comment\]$/gm, "") ?? "";
   const { documents, lineCounter } = parseWithMergeKeys(source);
-  const invalid = (reason: string, offset = 0) =>
+  const invalid = (
+    reason: string,
+    offset = 0,
+    hint = `Fix the file. See docs/guides/layouts.md for help with ${layout}.`,
+  ) =>
     new UserError(`Cannot read the nodes in ${file}: ${reason}`, {
       code: "config_invalid",
-      hint: `Fix the file. See docs/guides/layouts.md for help with ${layout}.`,
+      hint,
       location: { file, line: lineCounter.linePos(offset).line },
     });
 
@@ -49,8 +55,12 @@ async function readEntries<Item>(
       hint: `Check config.${layout} in the settings. ${movedFileHint}`,
     });
 
+  const invisible = findInvisible(source);
+  if (invisible) return invalid(invisible.reason, invisible.offset, invisible.hint);
+
   const [document = new Document()] = documents;
-  if (document.errors[0]) return invalid("it isn't valid YAML", document.errors[0].pos[0]);
+  const [error] = document.errors;
+  if (error) return invalid(describeYamlProblem(error.code), error.pos[0]);
 
   const offsetOf = (path: readonly PropertyKey[]) =>
     [path, path.slice(0, -1)].map((steps) => document.getIn(steps, true)).find(isNode)?.range?.[0];

@@ -89,11 +89,13 @@ async function readPatch(cluster: Cluster, layer: PatchLayer, node: Node, render
 
   const source = await context.files.read(file, context);
   if (source === undefined && layer.optional) return undefined;
-  if (source !== undefined && cluster.config.plainPatches) return parsePatch(source, { file });
+  if (source !== undefined && cluster.config.plainPatches) return parsePatch(source, { file, isSource: true });
 
   // If a required patch is missing, `render` throws the error, even for a plain patch.
   const rendered = await render(file);
-  return once(parsedPatches, rendered, () => parsePatch(rendered.text, { file, origins: rendered.origins }));
+  return once(parsedPatches, rendered, () =>
+    parsePatch(rendered.text, { file, origins: rendered.origins, isSource: true }),
+  );
 }
 
 /** Parses an inline patch. Line numbers are omitted, because they wouldn't match the settings file. */

@@ -1,11 +1,18 @@
-import { isPair, LineCounter, parseDocument, visit } from "yaml";
+import { isPair, isScalar, LineCounter, parseDocument, visit } from "yaml";
 import * as z from "zod/mini";
 import { UserError } from "../../shared/errors.ts";
+import { findInvisible } from "../../talos/tree/find-invisible.ts";
 import { type RawSettings, settingsSchema } from "../cluster/settings-schema.ts";
 import { type SettingsDocument, settingsProblem } from "./settings-problem.ts";
 
 const maxCharacters = 256 * 1024;
 const maxAliases = 100;
+
+interface TextProblem {
+  readonly reason: string;
+  readonly hint?: string;
+  readonly offset: number;
+}
 
 /** Validates the text of a settings file. It applies no defaults, and reads no other files. */
 export function parseSettings(path: string, text: string): RawSettings {
@@ -21,20 +28,45 @@ export function parseSettingsYaml(path: string, text: string): SettingsDocument 
   const lines = new LineCounter();
   let document: SettingsDocument["document"];
   try {
-    document = parseDocument(text, { lineCounter: lines, version: "1.2", merge: true, prettyErrors: false });
+    // The library's check for unique keys is quadratic.
+    document = parseDocument(text, {
+      lineCounter: lines,
+      version: "1.2",
+      merge: true,
+      prettyErrors: false,
+      uniqueKeys: false,
+    });
   } catch (error) {
     if (error instanceof RangeError) throw unreadableError(path, "its values are nested too deeply");
     throw error;
   }
 
-  const [problem] = document.errors;
+  const problem = findInvisible(text) ?? findSyntaxError(document) ?? findRepeatedKey(document);
   if (problem !== undefined) {
-    const { line, col } = lines.linePos(problem.pos[0]);
-    throw unreadableError(path, firstLine(problem.message), { line, column: col });
+    const { line, col } = lines.linePos(problem.offset);
+    throw unreadableError(path, problem.reason, { line, column: col }, problem.hint);
   }
 
   clearPlaceholders(document);
   return { path, document, lines };
+}
+
+function findSyntaxError({ errors: [error] }: SettingsDocument["document"]): TextProblem | undefined {
+  return error && { reason: firstLine(error.message), offset: error.pos[0] };
+}
+
+function findRepeatedKey(document: SettingsDocument["document"]): TextProblem | undefined {
+  let problem: TextProblem | undefined;
+  visit(document, {
+    Map(_, { items }) {
+      const seen = new Set<unknown>();
+      for (const key of items.map((item) => item.key).filter(isScalar)) {
+        if (seen.has(key.value)) problem ??= { reason: "a map's keys must be unique", offset: key.range?.[0] ?? 0 };
+        seen.add(key.value);
+      }
+    },
+  });
+  return problem;
 }
 
 /** Sets placeholders to null: `NAME: "" # TODO` has no value yet, just like `NAME:`. */
@@ -67,10 +99,16 @@ function toData(source: SettingsDocument): unknown {
   }
 }
 
-function unreadableError(path: string, reason: string, place: { line?: number; column?: number } = {}): UserError {
+function unreadableError(
+  path: string,
+  reason: string,
+  place: { line?: number; column?: number } = {},
+  hint?: string,
+): UserError {
   return new UserError(`Cannot read ${path}: ${reason}`, {
     code: "settings_invalid",
     location: { file: path, ...place },
+    hint,
   });
 }
 

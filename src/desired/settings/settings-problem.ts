@@ -25,11 +25,13 @@ interface SettingsProblem extends Problem {
 export function settingsProblem(source: SettingsDocument, issues: readonly Issue[]): UserError {
   // Report unknown keys first, because a misspelled key explains why the correct key is missing.
   const rank = ({ code }: Issue) => (code === "unrecognized_keys" ? 0 : 1);
-  const problems = [...issues].sort((a, b) => rank(a) - rank(b)).flatMap((issue) => describe(source, issue));
-  const [first, ...others] = problems;
-  if (first === undefined) throw new Error("a refused settings file must have an issue");
+  const [issue] = issues.toSorted((a, b) => rank(a) - rank(b));
+  if (issue === undefined) throw new Error("a refused settings file must have an issue");
 
-  const more = others.length === 0 ? "" : ` (and ${others.length} more)`;
+  // Only describe one problem, because each description searches the document.
+  const first = describe(source, issue);
+  const count = issues.reduce((sum, one) => sum + (one.code === "unrecognized_keys" ? one.keys.length : 1), 0);
+  const more = count === 1 ? "" : ` (and ${count - 1} more)`;
   return settingsError(source, { ...first, message: `${first.message}${more}` });
 }
 
@@ -43,18 +45,18 @@ export function settingsError(source: SettingsDocument, problem: SettingsProblem
   });
 }
 
-function describe(source: SettingsDocument, issue: Issue): readonly SettingsProblem[] {
+function describe(source: SettingsDocument, issue: Issue): SettingsProblem {
   switch (issue.code) {
     case "unrecognized_keys":
-      return issue.keys.map((key) => unknownKey([...issue.path, key]));
+      return unknownKey([...issue.path, ...issue.keys.slice(0, 1)]);
     case "invalid_key":
-      return [{ path: issue.path, message: messageOf(issue.issues[0]) ?? "isn't a valid name", atKey: true }];
+      return { path: issue.path, message: messageOf(issue.issues[0]) ?? "isn't a valid name", atKey: true };
     case "invalid_type":
-      return [wrongType(source, issue)];
+      return wrongType(source, issue);
     case "invalid_value":
-      return [wrongChoice(source, issue)];
+      return wrongChoice(source, issue);
     default:
-      return [{ path: issue.path, message: messageOf(issue) ?? "is not valid" }];
+      return { path: issue.path, message: messageOf(issue) ?? "is not valid" };
   }
 }
 

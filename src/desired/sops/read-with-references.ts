@@ -22,7 +22,7 @@ export function readWithReferences(file: string, base: ReferenceBase, hint?: str
 const resultsByRevision = new WeakMap<RepositoryFiles, Map<string, Promise<readonly ConfigNode[]>>>();
 
 async function readAnew(file: string, base: ReferenceBase, hint?: string): Promise<readonly ConfigNode[]> {
-  const source = parseSopsFile(await readRequired(file, base.files, hint), file);
+  const source = parseSopsFile(await readRequired(file, base.files, hint), file, { isSource: true });
   return withReferences({ ...source, documents: await adaptReferences(source.documents.map(recoverStructure), base) });
 }
 

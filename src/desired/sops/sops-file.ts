@@ -19,8 +19,8 @@ export interface SopsFile {
 }
 
 /** Splits a YAML file into its documents and its SOPS metadata. It decrypts nothing, and also accepts a plain file. */
-export function parseSopsFile(text: string, file: string): SopsFile {
-  const all = parseYaml(text, { file });
+export function parseSopsFile(text: string, file: string, { isSource = false } = {}): SopsFile {
+  const all = parseYaml(text, { file, isSource });
   const metadata = nodeAt(all[0], "sops.mac") && nodeAt(all[0], "sops");
   if (metadata === undefined) return { file, documents: all, metadata };
 

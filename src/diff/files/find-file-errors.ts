@@ -49,7 +49,7 @@ export function isBrokenAt(line: number, file: string, template: string): boolea
 /** Returns the file's YAML syntax error, if any. Unknown tags and our parser's own limits don't count. */
 function findSyntaxError(file: string, text: string): Note | undefined {
   try {
-    parseYaml(text, { file });
+    parseYaml(text, { file, isSource: true });
     return undefined;
   } catch (error) {
     if (!(error instanceof UserError)) throw error;

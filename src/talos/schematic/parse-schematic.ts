@@ -81,7 +81,7 @@ function readRoot(text: string, { file }: ParseOptions): MapNode {
 
 function parseDocuments(text: string, file: string): readonly ConfigNode[] {
   try {
-    return parseYaml(text, { file });
+    return parseYaml(text, { file, isSource: true });
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
     const { message, hint, location } = error;

@@ -12,6 +12,7 @@ import {
 } from "yaml";
 import { UserError } from "../../shared/errors.ts";
 import type { ConfigNode, MapNode, Origin, ScalarNode, ScalarValue } from "./config-node.ts";
+import { findInvisible } from "./find-invisible.ts";
 import { parseDocuments } from "./parse-documents.ts";
 import { describeYamlProblem } from "./yaml-problem.ts";
 
@@ -24,9 +25,14 @@ export interface ParseOptions {
   readonly maxAliases?: number;
   /** Reads a repeated key as `key (2)`, instead of refusing it. */
   readonly numbersDuplicates?: boolean;
+  /**
+   * A user wrote the text, so invisible characters outside quotes are refused as mistakes.
+   * Text from a program, such as a node's config or a Helm chart, has to be read as it is.
+   */
+  readonly isSource?: boolean;
 }
 
-/** Reports a duplicate key or an alias without an anchor, in YAML whose syntax is otherwise valid. */
+/** Reports a duplicate key, an invisible character or an alias without an anchor, in YAML whose syntax is otherwise valid. */
 export class YamlContentError extends UserError {}
 
 const maxBytes = 4 * 1024 * 1024;
@@ -44,6 +50,7 @@ export function parseYaml(text: string, options: ParseOptions): readonly ConfigN
   refuseLarge(text, options);
   const { documents, lineCounter } = parseDocuments(text);
   const reader = new Reader(text, options, lineCounter);
+  if (options.isSource) reader.refuseInvisible();
   return documents.flatMap((document) => reader.read(document));
 }
 
@@ -81,6 +88,11 @@ class Reader {
     this.text = text;
     this.options = options;
     this.lineCounter = lineCounter;
+  }
+
+  refuseInvisible(): void {
+    const found = findInvisible(this.text);
+    if (found !== undefined) throw this.invalid(found.reason, found.offset, YamlContentError, found.hint);
   }
 
   read(document: Document.Parsed): readonly ConfigNode[] {
@@ -206,18 +218,21 @@ class Reader {
     return origins === undefined ? { file, line } : origins[line - 1];
   }
 
-  private invalid(reason: string, offset: number, ErrorClass = UserError): UserError {
+  private invalid(reason: string, offset: number, ErrorClass = UserError, hint?: string): UserError {
     const { line, col } = this.lineCounter.linePos(offset);
     const origin = this.options.origins?.[line - 1];
     const location = origin ?? { file: this.options.file, line, column: col };
     const source = this.text.slice(this.lineCounter.lineStarts[line - 1], this.lineCounter.lineStarts[line]);
     const where =
       this.options.origins === undefined ? `line ${line}, column ${col}` : `line ${line} of the rendered text`;
+    const referenceHint = /\{\{ *op:\/\//.test(source)
+      ? "Put quotes around the value that contains {{ op://… }}."
+      : undefined;
 
     return new ErrorClass(`Cannot read ${this.options.file}: ${reason} (${where})`, {
       code: "config_invalid",
       location,
-      hint: /\{\{ *op:\/\//.test(source) ? "Put quotes around the value that contains {{ op://… }}." : undefined,
+      hint: hint ?? referenceHint,
     });
   }
 }

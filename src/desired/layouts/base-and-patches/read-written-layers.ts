@@ -28,7 +28,9 @@ export function readWrittenLayers(cluster: Cluster, node: Node, context: RenderC
 const parsedBases = new WeakMap<RenderedText, MachineConfig>();
 
 function parseBase(file: string, rendered: RenderedText): MachineConfig {
-  return once(parsedBases, rendered, () => parseMachineConfig(rendered.text, { file, origins: rendered.origins }));
+  return once(parsedBases, rendered, () =>
+    parseMachineConfig(rendered.text, { file, origins: rendered.origins, isSource: true }),
+  );
 }
 
 /** Warns about an empty base. This can be intended, but more often the file lost its content. */

@@ -63,7 +63,11 @@ export async function readPatch(source: PatchEntry, node: TalhelperNode, talconf
   if (isInline) {
     const start = startOfText(entry, talconfig);
     const { text, origins } = render(variables.markYaml(entry.text, start), start, node, talconfig);
-    return { ...patch, text, documents: parseYaml(variables.withPlainValues(text), { file: start.file, origins }) };
+    return {
+      ...patch,
+      text,
+      documents: parseYaml(variables.withPlainValues(text), { file: start.file, origins, isSource: true }),
+    };
   }
 
   const file = patchPathOf(entry, talconfig);
@@ -83,7 +87,7 @@ export async function readPatch(source: PatchEntry, node: TalhelperNode, talconf
   const start = { file, line: 1 };
   const rendered = isVerbatim ? asWritten(content, start) : render(content, start, node, talconfig);
   const text = expandsVariables ? variables.markYaml(rendered.text, start) : rendered.text;
-  const documents = parseYaml(variables.withPlainValues(text), { file, origins: rendered.origins });
+  const documents = parseYaml(variables.withPlainValues(text), { file, origins: rendered.origins, isSource: true });
   return { ...patch, name, file, text, documents };
 }
 

@@ -74,7 +74,7 @@ export async function readTalconfig(
   const encrypted = new Map<string, SopsFile>();
   const plain = new Set<string>();
 
-  const source = parseSopsFile(await readTalhelperFile(file, files), file);
+  const source = parseSopsFile(await readTalhelperFile(file, files), file, { isSource: true });
   const written = markEncrypted(source, variables);
   if (source.metadata) encrypted.set(file, source);
   else plain.add(file);

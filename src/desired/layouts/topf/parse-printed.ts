@@ -18,7 +18,7 @@ const placeholderPattern = new RegExp(
 
 /** Parses a template's output, and turns its placeholders into references. */
 export function parsePrinted(text: string, options: ParseOptions): readonly ConfigNode[] {
-  return parseYaml(text, options).map((root) => mapScalars(root, toReferences));
+  return parseYaml(text, { ...options, isSource: true }).map((root) => mapScalars(root, toReferences));
 }
 
 function toReferences(node: ScalarNode): ScalarNode {
