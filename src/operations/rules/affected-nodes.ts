@@ -9,7 +9,7 @@
 import { sha256 } from "../../diff/digest-plan.ts";
 import { describeAffectedNode } from "../state/bad-changes.ts";
 import type { Reason } from "../state/operation.ts";
-import type { NodeRecord } from "../state/operation-record.ts";
+import { revertsWithoutReboot } from "../state/operation-record.ts";
 import type { PlannedTask } from "../state/planned-task.ts";
 import { findBroken } from "./changed-nodes.ts";
 import type { Failure } from "./rollout.ts";
@@ -54,11 +54,6 @@ export function nextToUndo(failures: Failures, scope: RolloutScope, isProven: bo
   const broken = findBroken(scope);
   return affectedNodes.findLast(({ name, entry }) => revertsWithoutReboot(entry) && (isProven || broken.has(name)))
     ?.name;
-}
-
-/** Checks that a verified change can be undone completely while the node keeps running. */
-export function revertsWithoutReboot({ revertible }: NodeRecord): boolean {
-  return revertible !== undefined && !revertible.hasRebooted && !revertible.before.keptUntilReboot;
 }
 
 /** Returns a reason for each node that still has the failed config, by node name. */

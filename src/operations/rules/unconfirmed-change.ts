@@ -10,8 +10,7 @@ import { findSymptoms } from "../../health/node-conditions.ts";
 import type { Symptom } from "../../health/node-symptoms.ts";
 import type { KubernetesReading, ObservedNode } from "../../health/observation.ts";
 import { hasSentConfig, mayHaveRebooted } from "../state/node-attempt.ts";
-import { isVerified, type NodeRecord } from "../state/operation-record.ts";
-import { revertsWithoutReboot } from "./affected-nodes.ts";
+import { isVerified, type NodeRecord, revertsWithoutReboot } from "../state/operation-record.ts";
 import { isReachable, isRevertOf, type RolloutJournal, type RolloutNode, type RolloutScope } from "./rollout-scope.ts";
 
 /**

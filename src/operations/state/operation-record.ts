@@ -95,6 +95,11 @@ export function isVerified(record: NodeRecord): boolean {
   return record.verified !== undefined && openChangeOf(record) === undefined;
 }
 
+/** Checks that a verified change can be undone completely while the node keeps running. */
+export function revertsWithoutReboot({ revertible }: NodeRecord): boolean {
+  return revertible !== undefined && !revertible.hasRebooted && !revertible.before.keptUntilReboot;
+}
+
 /** Names the nodes that pass `isVerified`. */
 export function listVerifiedNames({ nodes }: Pick<OperationRecord, "nodes">): readonly string[] {
   return nodes.filter(isVerified).map(({ name }) => name);
