@@ -92,9 +92,12 @@ describe("invisible characters", () => {
     },
   );
 
-  test("render keeps one in quotes, in a comment and within a block text", async () => {
+  test("render keeps one in quotes, in a comment, between words and within a block text", async () => {
     const { run, write } = await openExample();
-    await write(patch, 'machine: # a\u00a0b\n  nodeAnnotations:\n    a: "b\u00a0"\n    c: |\n      d\u00a0e\n');
+    await write(
+      patch,
+      'machine: # a\u00a0b\n  nodeAnnotations:\n    a: "b\u00a0"\n    b: 10\u00a0km\n    c: |\n      d\u00a0e\n',
+    );
     expect(await run("render cp-1")).toMatchObject({ code: 0, stdout: expect.stringContaining("d\u00a0e") });
   });
 });

@@ -19,8 +19,12 @@ const oldLineBreak = /[\u0085\u2028\u2029](?=\s*\S)/;
 /** A block text often holds a manifest or a script, in which such an indent is just as wrong. */
 const invisibleInIndent = new RegExp(`^ *${invisible.source}`, "mu");
 
+/** Between two words, another kind of space is just text, as in "10 km". */
+const invisibleInPlain = new RegExp(`(?!(?<=[\\p{L}\\p{N}])\\p{Zs}[\\p{L}\\p{N}])${invisible.source}`, "u");
+
 /** What to look for in the tokens that may contain invisible characters. */
 const patterns: ReadonlyMap<string | null, RegExp | undefined> = new Map([
+  ["plain", invisibleInPlain],
   ["comment", oldLineBreak],
   ["block-text", invisibleInIndent],
   ["single-quoted-scalar", undefined],
