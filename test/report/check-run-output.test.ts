@@ -41,6 +41,15 @@ describe("checkRunOutput()", () => {
     expect(text.length).toBeLessThanOrEqual(65_535);
   });
 
+  it("shortens a diff by its bytes, and says so", () => {
+    const values = (value: string) =>
+      `machine:\n  sysctls:\n${Array.from({ length: 500 }, (_, index) => `    a.b${index}: ${value.repeat(5)}\n`).join("")}`;
+    const made = plan([changedNode("cp", { live: values("старое "), desired: values("новое ") })]);
+    const { text } = checkRunOutput(createRedactor().plan(made), context);
+    expect(Buffer.byteLength(text)).toBeLessThanOrEqual(65_535);
+    expect(text).toContain("Too long to show here");
+  });
+
   it("limits the annotations and says so", () => {
     const values = (value: string) =>
       `machine:\n  sysctls:\n${Array.from({ length: 3_000 }, (_, index) => `    a.b${index}: ${value}\n`).join("")}`;

@@ -20,7 +20,8 @@ const conclusions = ["action_required", "cancelled", "failure", "neutral", "succ
 const statuses = ["queued", "in_progress", "completed"];
 const maxActions = 3;
 const maxAnnotations = 50;
-const maxTextLength = 65_535;
+/** GitHub counts bytes, although its error says characters: https://github.com/github/docs/issues/35252 */
+const maxTextBytes = 65_535;
 
 function placeOf(call: Call) {
   return { apiUrl: call.apiUrl, repository: repositoryOf(call) };
@@ -153,7 +154,7 @@ function changeOutput(run: CheckRun, output: Readonly<Record<string, unknown>>):
   const text = (field: string) => {
     const value = output[field];
     if (typeof value !== "string") return undefined;
-    if (value.length > maxTextLength) throw invalid("CheckRun", field, "too_long");
+    if (Buffer.byteLength(value) > maxTextBytes) throw invalid("CheckRun", field, "too_long");
     return value;
   };
   if (text("title") === undefined || text("summary") === undefined)

@@ -1,5 +1,5 @@
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
-import { awaitApi } from "./github-error.ts";
+import { awaitApi, failureStatus } from "./github-error.ts";
 
 export interface CheckAnnotation {
   readonly path: string;
@@ -13,7 +13,7 @@ export interface CheckAnnotation {
 export interface CheckResult {
   readonly conclusion: "success" | "failure" | "neutral" | "cancelled" | "action_required";
   readonly title: string;
-  /** Markdown, at most 65,535 characters. */
+  /** Markdown. Like `text`, it is cut off at 65,535 bytes. */
   readonly summary: string;
   readonly text?: string;
   readonly annotations: readonly CheckAnnotation[];
@@ -28,6 +28,8 @@ export interface CheckRun {
 
 // GitHub's limit: https://docs.github.com/en/rest/checks/runs
 const annotationsPerRequest = 50;
+// The reference says characters, but GitHub counts bytes: https://github.com/github/docs/issues/35252
+const maxTextBytes = 65_535;
 
 /** Creates a check run that is in progress. */
 export async function beginCheckRun(
@@ -64,9 +66,35 @@ export async function finishCheckRun(
     const annotations = remaining.splice(0, annotationsPerRequest);
     const output = { title, summary, text, annotations };
     const completion = remaining.length === 0 && { conclusion, status: "completed" as const, external_id: externalId };
-    const call = onceFound(() => rest.checks.update({ ...repo, check_run_id: id, ...completion, output }));
+    const call = sendOutput(output, (accepted) =>
+      onceFound(() => rest.checks.update({ ...repo, check_run_id: id, ...completion, output: accepted })),
+    );
     await awaitApi(call, "finish the check run", "checks: write");
   } while (remaining.length > 0);
+}
+
+interface CheckOutput extends Pick<CheckResult, "title" | "summary" | "text"> {
+  readonly annotations?: ReturnType<typeof toApi>[];
+}
+
+const refusedOutput = { title: "No details", summary: "GitHub refused the text of this check. See the workflow run." };
+
+/** Sends a check's output, and less of it each time that GitHub refuses it. An unfinished check would block merges. */
+async function sendOutput(output: CheckOutput, send: (output: CheckOutput) => Promise<unknown>): Promise<unknown> {
+  const brief = { title: output.title, summary: cutOff(output.summary) };
+  const sendInstead = (less: CheckOutput) => (error: unknown) => {
+    if (![400, 413, 422].includes(failureStatus(error) ?? 0)) throw error;
+    return send(less);
+  };
+
+  return send({ ...output, ...brief, text: output.text && cutOff(output.text) })
+    .catch(sendInstead(brief))
+    .catch(sendInstead(refusedOutput));
+}
+
+/** Returns the whole characters that fit into a check's summary or text. */
+function cutOff(text: string): string {
+  return text.slice(0, new TextEncoder().encodeInto(text, new Uint8Array(maxTextBytes)).read);
 }
 
 /** Gives the check run `id` the conclusion, texts and link of a finished check run. */
@@ -97,11 +125,9 @@ export async function recordCheckRun(
   options: GitHubCallOptions,
 ): Promise<void> {
   const { rest, repo } = await openApi(github, options);
-  await awaitApi(
-    rest.checks.create({ ...repo, name, head_sha: sha, external_id: externalId, conclusion, output }),
-    "create the check run",
-    "checks: write",
-  );
+  const check = { ...repo, name, head_sha: sha, external_id: externalId, conclusion };
+  const call = sendOutput(output, (accepted) => rest.checks.create({ ...check, output: accepted }));
+  await awaitApi(call, "create the check run", "checks: write");
 }
 
 /**

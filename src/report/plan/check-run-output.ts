@@ -1,7 +1,7 @@
 import type { SafeLocation, SafePlan, SafeText } from "../../diff/redaction/redacted.ts";
 import { plural, visibleText } from "../../shared/plain-text.ts";
 import { link, type ReportContext } from "../text/markdown.ts";
-import { commentLimits, omissionNotice, type Piece, packPieces } from "../text/pack-pieces.ts";
+import { omissionNotice, type PackLimits, type Piece, packPieces } from "../text/pack-pieces.ts";
 import { collectNotes } from "./collect-notes.ts";
 import { composeDiffs } from "./compose-diffs.ts";
 import { composeLead, composeOverview } from "./compose-plan.ts";
@@ -22,9 +22,9 @@ export interface CheckRunOutput {
   /** `failure` if a config is invalid, `neutral` if a node or a file couldn't be compared. Changes count as success. */
   readonly conclusion: "success" | "neutral" | "failure";
   readonly title: string;
-  /** Markdown, at most 65,535 characters. */
+  /** Markdown, at most 65,535 bytes. */
   readonly summary: string;
-  /** Markdown, at most 65,535 characters: the diffs. */
+  /** Markdown, at most 65,535 bytes: the diffs. */
   readonly text: string;
   /** Problems come first. */
   readonly annotations: readonly Annotation[];
@@ -32,6 +32,8 @@ export interface CheckRunOutput {
 
 /** The limit on annotations, which keeps the run short. GitHub accepts 50 per request, at one request per second. */
 const maxAnnotations = 250;
+/** A check's text has 65,535 bytes. The rest is reserved for the omission notice and the footer. */
+const checkLimits: PackLimits = { maxUnits: 60_000, maxBytes: 60_000, maxParts: 1 };
 
 /** Renders the plan as a check run, with an annotation on each template line that causes a change. */
 export function checkRunOutput(plan: SafePlan, context: ReportContext): CheckRunOutput {
@@ -60,7 +62,7 @@ function conclude(plan: SafePlan): CheckRunOutput["conclusion"] {
 }
 
 function pack(pieces: readonly Piece[], { runUrl }: ReportContext): string {
-  const { parts, omitted } = packPieces(pieces, { ...commentLimits, maxParts: 1 });
+  const { parts, omitted } = packPieces(pieces, checkLimits);
   return parts.join("") + omissionNotice(omitted, link("the job summary", runUrl));
 }
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { beginCheckRun, finishCheckRun } from "../../../src/adapters/github/check-run.ts";
+import { beginCheckRun, finishCheckRun, recordCheckRun } from "../../../src/adapters/github/check-run.ts";
 import { calm, startTestGitHub } from "../../support/github.ts";
 
 const annotation = { path: "a.yaml", startLine: 3, endLine: 3, level: "warning", message: "reboots" } as const;
@@ -27,7 +27,28 @@ describe("beginCheckRun()", () => {
   });
 });
 
+it("recordCheckRun() cuts off a text between two characters, at GitHub's limit in bytes", async () => {
+  const { github, repository, sha } = await start();
+  const [summary, text] = ["я".repeat(40_000), "🙂".repeat(20_000)];
+  await recordCheckRun(github, { name: "x", sha, conclusion: "success", title: "t", summary, text }, calm);
+  expect([...repository.checkRuns.values()]).toMatchObject([
+    { output: { summary: "я".repeat(32_767), text: "🙂".repeat(16_383) } },
+  ]);
+});
+
 describe("finishCheckRun()", () => {
+  it.each([
+    { times: 1, title: "t" },
+    { times: 2, title: "No details" },
+  ])("finishes a check whose output is refused $times times", async ({ times, title }) => {
+    const { github, repository, server, sha } = await start();
+    const check = await beginCheckRun(github, { name: "x", sha }, calm);
+    server.faults.add({ method: "PATCH", fault: { kind: "status", status: 422 }, times });
+    const result = { conclusion: "failure", title: "t", summary: "s", text: "x", annotations: [annotation] } as const;
+    await finishCheckRun(github, check, result, calm);
+    expect(repository.checkRuns.get(check.id)).toMatchObject({ conclusion: "failure", output: { title } });
+  });
+
   it.each([
     { count: 0, requests: 1 },
     { count: 50, requests: 1 },
