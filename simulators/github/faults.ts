@@ -6,10 +6,14 @@ export type Fault =
   | { readonly kind: "status"; readonly status: number }
   /** A proxy responds with its own page, and the request isn't executed. */
   | { readonly kind: "html"; readonly status: number }
-  /** The secondary rate limit: 403 with `retry-after`. */
-  | { readonly kind: "secondary-limit"; readonly retryAfterSeconds: number }
+  /** The secondary rate limit: 403, with or without `retry-after`. */
+  | { readonly kind: "secondary-limit"; readonly retryAfterSeconds?: number }
+  /** GraphQL fails with the status 200. Internal errors have no `type`. */
+  | { readonly kind: "query-error"; readonly message: string; readonly type?: string }
   /** The hourly limit: 403 with `x-ratelimit-remaining: 0`. */
   | { readonly kind: "primary-limit"; readonly resetInSeconds: number }
+  /** `/rate_limit` reports an unused quota: https://github.com/anthropics/claude-code/issues/81959 */
+  | { readonly kind: "unused-quota" }
   | { readonly kind: "slow"; readonly delayMs: number }
   /** A read sees this earlier state, from `copyState`. A write gets a 404 if that state lacks what it names. */
   | { readonly kind: "stale"; readonly state: State }

@@ -121,6 +121,12 @@ async function answerWithFaults(
       return answer(request);
     case "status":
       return { status: fault.status, headers: {}, body: { message: "Server Error" } };
+    case "query-error":
+      return { status: 200, headers: {}, body: { data: null, errors: [{ type: fault.type, message: fault.message }] } };
+    case "unused-quota": {
+      const core = { limit: 1000, used: 0, remaining: 1000, reset: Math.floor(now.getTime() / 1000) + 3600 };
+      return { status: 200, headers: {}, body: { resources: { core, search: core }, rate: core } };
+    }
     case "html":
       return {
         status: fault.status,
@@ -130,7 +136,7 @@ async function answerWithFaults(
     case "secondary-limit":
       return {
         status: 403,
-        headers: { "retry-after": String(fault.retryAfterSeconds) },
+        headers: fault.retryAfterSeconds === undefined ? {} : { "retry-after": String(fault.retryAfterSeconds) },
         body: { message: "You have exceeded a secondary rate limit. Please wait a few minutes before you try again." },
       };
     case "primary-limit": {

@@ -1,6 +1,7 @@
 import { awaitFound } from "./await-visible.ts";
 import type { RepositoryClient } from "./create-client.ts";
 import type { GitHubConnection } from "./github-connection.ts";
+import type { Quotas } from "./track-quotas.ts";
 
 /** The part of Octokit that @octokit/rest, @actions/github and Probot all provide. */
 export type GitHubClient = Pick<RepositoryClient, "graphql" | "paginate" | "request" | "rest">;
@@ -27,10 +28,11 @@ export interface GitHubCallOptions {
 /** Connects to one repository. The first call loads Octokit. */
 export function connectGitHub(connection: GitHubConnection): GitHub {
   const [owner = "", repo = ""] = connection.repository.split("/");
+  const quotas: Quotas = new Map();
   let client: Promise<GitHubClient> | undefined;
-  const load = async () => (await import("./create-client.ts")).createClient(connection);
+  const load = async () => (await import("./create-client.ts")).createClient(connection, quotas);
   const query: GitHub["query"] = async (text, variables) =>
-    (await import("./create-client.ts")).createPlainClient(connection).graphql(text, variables);
+    (await import("./create-client.ts")).createPlainClient(connection, quotas).graphql(text, variables);
   return { octokit: () => (client ??= load()), query, at: { owner, repo }, secondMs: connection.retryUnitMs };
 }
 

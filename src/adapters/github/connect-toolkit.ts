@@ -4,6 +4,7 @@ import { throttling } from "@octokit/plugin-throttling";
 import type { GitHub } from "./connect-github.ts";
 import { clientOptions, limitRetries, reportFailures } from "./create-client.ts";
 import type { GitHubConnection } from "./github-connection.ts";
+import { quotasOf, trackQuotas } from "./track-quotas.ts";
 
 /** Connects a workflow job to its repository, with the client of the Actions toolkit. */
 export function connectToolkit(connection: GitHubConnection): GitHub {
@@ -13,6 +14,8 @@ export function connectToolkit(connection: GitHubConnection): GitHub {
   limitRetries(client);
   reportFailures(client, connection);
   reportFailures(plainClient, connection);
+  trackQuotas(client);
+  trackQuotas(plainClient, quotasOf(client));
 
   return {
     octokit: async () => client,

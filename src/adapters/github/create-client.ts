@@ -11,6 +11,7 @@ import { failureStatus, isUnavailable } from "./github-error.ts";
 import { limitWrites } from "./limit-writes.ts";
 import { readBody } from "./read-body.ts";
 import { requireApiResponse } from "./require-api-response.ts";
+import { type Quotas, trackQuotas } from "./track-quotas.ts";
 
 const Client = Octokit.plugin(retry, throttling);
 
@@ -23,9 +24,10 @@ const outageRetries = 8;
 const nonRetryableStatuses = [400, 401, 403, 404, 405, 409, 410, 422, 451];
 
 /** Creates an Octokit client with timeouts, retries and rate limit handling. */
-export function createClient(connection: GitHubConnection): RepositoryClient {
+export function createClient(connection: GitHubConnection, quotas?: Quotas): RepositoryClient {
   const client = new Client({ auth: connection.token, ...clientOptions(connection) });
   reportFailures(client, connection);
+  trackQuotas(client, quotas);
   return client;
 }
 
@@ -74,8 +76,10 @@ export function limitRetries({ hook }: Pick<Octokit, "hook">): void {
 }
 
 /** Creates an Octokit client that neither retries nor waits. */
-export function createPlainClient(connection: GitHubConnection): Octokit {
-  return new Octokit({ auth: connection.token, ...clientOptions(connection) });
+export function createPlainClient(connection: GitHubConnection, quotas?: Quotas): Octokit {
+  const client = new Octokit({ auth: connection.token, ...clientOptions(connection) });
+  trackQuotas(client, quotas);
+  return client;
 }
 
 /** Returns Octokit's options for a client that has the plugins `retry` and `throttling`. */
@@ -103,6 +107,8 @@ export function clientOptions(connection: GitHubConnection) {
     throttle: {
       enabled: paced,
       id: apiUrl,
+      // The plugin waits a minute if a secondary limit names no time.
+      fallbackSecondaryRateRetryAfter: (60 * retryUnitMs) / 1000,
       ...limitWrites(1000),
       onRateLimit: rateLimitHandler("primary"),
       onSecondaryRateLimit: rateLimitHandler("secondary"),
@@ -134,7 +140,7 @@ export function fetchWithin(timeoutMs: number): typeof fetch {
       const response = await fetch(input, { ...init, signal });
       // Read the whole body here. Octokit would treat an interrupted body as empty, and so report an empty list.
       const body = await readBody(response);
-      requireApiResponse(response, body);
+      requireApiResponse(String(input), response, body);
       return Object.defineProperty(new Response(response.body && body, response), "url", { value: response.url });
     } catch (error) {
       if (init?.signal?.aborted) throw abortError();

@@ -36,7 +36,7 @@ export async function sendRepositoryQuery<Fields>(
   try {
     return await sendQuery<Fields>(github, fields, options);
   } catch (error) {
-    if (!github.outlastsOutages || !isUnavailable(error)) throw error;
+    if (!isUnavailable(error)) throw error;
     // Unlike `github.query`, Octokit's own `graphql` retries.
     const { graphql } = await github.octokit();
     return sendQuery<Fields>({ ...github, query: graphql }, fields, options);

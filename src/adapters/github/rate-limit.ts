@@ -2,6 +2,7 @@ import { UserError } from "../../shared/errors.ts";
 import { once } from "../../shared/memoize.ts";
 import { type GitHub, type GitHubCallOptions, openApi } from "./connect-github.ts";
 import { awaitApi, ignoreStatus } from "./github-error.ts";
+import { type Quota, quotasOf } from "./track-quotas.ts";
 
 /** The share of the rate limit at which a poll of comments stops early. It is low, because of `abort`. */
 export const reservedFromComments = 0.1;
@@ -9,19 +10,30 @@ export const reservedFromComments = 0.1;
 /**
  * Checks that more than a reserved share of the hourly rate limits remains. Untrusted users must never use that share.
  *
- * This call doesn't count against the limits. An Enterprise Server without rate limits returns 404.
- * @see https://docs.github.com/rest/rate-limit/rate-limit
+ * The endpoint is free, but can report a full quota while the headers of counted calls show the real one. So both must
+ * agree, and a client without recent headers spends one call. An Enterprise Server without rate limits returns 404.
+ * @see https://docs.github.com/rest/using-the-rest-api/rate-limits-for-the-rest-api#checking-the-status-of-your-rate-limit
  */
 export async function hasCallsToSpare(
   github: GitHub,
   options: GitHubCallOptions,
   reservedShare = 0.5,
 ): Promise<boolean> {
-  const { rest, request } = await openApi(github, options);
+  const { rest, repo, request } = await openApi(github, options);
   const response = await awaitApi(rest.rateLimit.get({ request }).catch(ignoreStatus(404)), "read the rate limit");
+  if (response === undefined) return true;
 
-  const { core, graphql } = response?.data.resources ?? {};
-  return [core, graphql].every((quota) => quota === undefined || quota.remaining > quota.limit * reservedShare);
+  const isAboveReserve = (quota?: Quota) => quota === undefined || quota.remaining > quota.limit * reservedShare;
+  const { core, graphql } = response.data.resources ?? {};
+  if (![core, graphql].every(isAboveReserve)) return false;
+
+  const quotas = quotasOf(await github.octokit());
+  const fromHeaders = (resource: string) => {
+    const quota = quotas.get(resource);
+    return quota && quota.reset * 1000 > Date.now() ? quota : undefined;
+  };
+  if (fromHeaders("core") === undefined) await awaitApi(rest.repos.get(repo), "read the rate limit");
+  return ["core", "graphql"].map(fromHeaders).every(isAboveReserve);
 }
 
 /** Builds the error for an unknown user's request while there are no calls to spare. */

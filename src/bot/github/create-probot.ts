@@ -4,8 +4,10 @@ import packageJson from "../../../package.json" with { type: "json" };
 import { fetchWithin } from "../../adapters/github/create-client.ts";
 import { requestTimeoutMs } from "../../adapters/github/describe-request.ts";
 import { failureReason, failureStatus } from "../../adapters/github/github-error.ts";
+import { type Quotas, trackQuotas } from "../../adapters/github/track-quotas.ts";
 import type { Clock } from "../../operations/ports/clock.ts";
 import { UserError } from "../../shared/errors.ts";
+import { once } from "../../shared/memoize.ts";
 import type { BotOptions } from "../options/bot-options.ts";
 import type { BotLog } from "../telemetry/create-log.ts";
 import type { Metrics } from "../telemetry/create-metrics.ts";
@@ -21,8 +23,16 @@ export interface ProbotOptions {
 export async function createProbot(options: BotOptions, clientOptions: ProbotOptions): Promise<Probot> {
   const { log, metrics, secondMs } = clientOptions;
   const throttle = createThrottle({ log, secondMs });
+  // Each delivery gets a new client, but an installation has one rate limit.
+  const quotas = new Map<string, Quotas>();
+  const TrackedOctokit = ProbotOctokit.plugin((client, { auth }) => {
+    trackQuotas(
+      client,
+      once(quotas, throttleId({ auth }), () => new Map()),
+    );
+  });
   // This must be a function. Probot's own defaults would override an object.
-  const Octokit = ProbotOctokit.defaults((probotDefaults: ClientOptions) => ({
+  const Octokit = TrackedOctokit.defaults((probotDefaults: ClientOptions) => ({
     ...probotDefaults,
     userAgent: `talos-chatops-bot/${packageJson.version}`,
     throttle: { ...throttle, id: throttleId(probotDefaults) },

@@ -20,7 +20,8 @@ async function connectTo(response: StubResponse) {
 }
 
 const headers = { "x-accepted-github-permissions": "issues=write; pull_requests=write" };
-const graphqlFailure = { status: 200, body: { errors: [{ message: "Too complex" }, { message: "Too complex" }] } };
+const tooComplex = { type: "MAX_NODE_LIMIT_EXCEEDED", message: "Too complex" };
+const graphqlFailure = { status: 200, body: { errors: [tooComplex, tooComplex] } };
 const caught = (error: unknown) => error;
 
 describe("awaitApi()", () => {
