@@ -53,9 +53,29 @@ async function list(bucket: Bucket, abortable: Abortable): Promise<readonly Stor
     bytes,
     read: (reading) => read(bucket, key, reading),
     async remove(removing) {
-      await callS3(bucket, "delete a snapshot in", (s3) => s3.deleteObject(key), removing);
+      await callS3(bucket, "delete a snapshot in", (s3) => remove(s3, key), removing);
     },
   }));
+}
+
+/**
+ * Deletes an object with all its versions. In a versioned bucket, a plain delete only adds a marker that hides them.
+ *
+ * Versions stay if the bucket's owner protects them, with an object lock or by withholding the permission.
+ * @see https://docs.aws.amazon.com/AmazonS3/latest/userguide/DeletingObjectVersions.html
+ */
+async function remove(s3: S3mini, key: string): Promise<void> {
+  const { deleteMarker } = await s3.deleteObject(key, { versionInfo: true });
+  if (!deleteMarker) return;
+
+  try {
+    const versions = (await s3.listObjectVersions(key)) ?? [];
+    // Delete the markers last, because a protected version would reappear without them.
+    const markersLast = versions.toSorted((a, b) => Number(a.IsDeleteMarker ?? 0) - Number(b.IsDeleteMarker ?? 0));
+    for (const { VersionId: versionId } of markersLast) await s3.deleteObject({ key, versionId });
+  } catch (error) {
+    if (!isObjectRefused(error)) throw error;
+  }
 }
 
 async function upload(bucket: Bucket, path: string, abortable: Abortable): Promise<string> {
@@ -90,7 +110,7 @@ async function* read(bucket: Bucket, key: string, abortable: Abortable): AsyncGe
   }
 }
 
-/** Tells whether S3 refused an object, because it has another owner or key or is archived. */
+/** Tells whether S3 refused an object, because it has another owner or key, or is archived or locked. */
 function isObjectRefused(error: unknown): boolean {
   // S3 also reports a timeout as 400, but a timeout says nothing about the object.
   return error instanceof S3ServiceError && [400, 403].includes(error.status) && error.code !== "RequestTimeout";
@@ -130,6 +150,7 @@ async function callS3<T>(bucket: Bucket, action: string, send: (s3: S3mini) => P
   } catch (error) {
     signal.throwIfAborted();
     if (isFull(error)) throw new StoreFullError(`Cannot ${action} ${bucket.location}: the bucket is full`);
+    if (isWrongRegion(error)) throw regionError(bucket, action, error);
     throw error instanceof UserError ? error : bucketError(bucket, action, explain(error), isUnavailable(error));
   }
 }
@@ -142,9 +163,26 @@ function isUnavailable(error: unknown): boolean {
 /**
  * Detects a full bucket, for which S3 has no standard code.
  * Ceph returns `QuotaExceeded`, and MinIO returns `XMinioAdminBucketQuotaExceeded` or `XMinioStorageFull`.
+ * Garage 2.2 returns `AccessDenied`, and only its message names the quota (`check_quotas` in src/api/s3/put.rs).
  */
 function isFull(error: unknown): boolean {
-  return error instanceof S3ServiceError && /(QuotaExceeded|StorageFull)$/.test(systemErrorCode(error));
+  if (!(error instanceof S3ServiceError)) return false;
+  return /(QuotaExceeded|StorageFull)$/.test(systemErrorCode(error)) || /quota is reached/.test(error.body ?? "");
+}
+
+/** Checks whether the server refused the region in a request's signature. Garage 2.2 uses the first of these codes. */
+function isWrongRegion(error: unknown): error is S3ServiceError {
+  return (
+    error instanceof S3ServiceError && /^(AuthorizationHeaderMalformed|InvalidRegion)/.test(systemErrorCode(error))
+  );
+}
+
+function regionError({ location }: Bucket, action: string, error: S3ServiceError): UserError {
+  const [, expected] = /<Region>([a-z][a-z\d-]{0,23})<\/Region>/.exec(error.body ?? "") ?? [];
+  return new UserError(`Cannot ${action} ${location}: ${explain(error)}`, {
+    code: "snapshot_store_failed",
+    hint: `Set \`snapshots.s3.region\` in the settings to ${expected ? `\`${expected}\`` : "the bucket's region"}.`,
+  });
 }
 
 /** Reads the access key from the environment. @throws UserError `snapshot_store_failed` */
