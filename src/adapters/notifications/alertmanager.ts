@@ -29,21 +29,42 @@ const testFiringMs = 5 * 60_000;
 /** How far to backdate times. If our clock is ahead, an alert that ends "now" would keep firing until its old end. */
 const clockSkewMs = 5 * 60_000;
 
-/** Fires the alert for the notice's event, if it has one, and resolves the other alerts of its topic. */
+/**
+ * Fires the alert for the notice's event, if it has one, and resolves the other firing alerts of its topic.
+ *
+ * Alertmanager 0.25 also accepts the end of an alert that never fired, and then notifies that alert's group again.
+ */
 export async function postAlerts(call: CallService, notice: Notice, abortable: Abortable): Promise<void> {
   const { event, topic, cluster, title } = notice;
   const now = Date.now();
-  // Without `startsAt`, Alertmanager would use `endsAt` as the start.
-  const firing = { startsAt: new Date(now), endsAt: new Date(now + (event === "test" ? testFiringMs : firingMs)) };
-  const resolved = { endsAt: new Date(now - clockSkewMs) };
+  const labelsOfRule = ({ alertname, severity }: AlertRule) => ({ alertname, severity, topic, cluster });
+  const post = async (rules: readonly AlertRule[], times: { readonly startsAt?: Date; readonly endsAt: Date }) => {
+    const details = { annotations: { summary: title, description: bodyOf(notice) }, generatorURL: linkOf(notice) };
+    const body = rules.map((rule) => ({ labels: labelsOfRule(rule), ...details, ...times }));
+    if (body.length > 0) requireSuccess(await call({ method: "POST", path: "/api/v2/alerts", body }, abortable));
+  };
 
-  const body = rulesFor(notice).map(({ firesOn, ...labels }) => ({
-    labels: { ...labels, topic, cluster },
-    annotations: { summary: title, description: bodyOf(notice) },
-    ...(firesOn === event ? firing : resolved),
-    generatorURL: linkOf(notice),
-  }));
-  requireSuccess(await call({ method: "POST", path: "/api/v2/alerts", body }, abortable));
+  // Fire first, so that a failed list can't hold back an alert. Without `startsAt`, the alert would start at its end.
+  const due = rulesFor(notice).filter(({ firesOn }) => firesOn === event);
+  await post(due, { startsAt: new Date(now), endsAt: new Date(now + (event === "test" ? testFiringMs : firingMs)) });
+
+  const others = rulesFor(notice).filter(({ firesOn }) => firesOn !== event);
+  if (others.length === 0) return;
+  const firing = await listFiring(call, notice, abortable);
+  const ended = others.filter(({ alertname }) => firing.includes(alertname));
+  await post(ended, { endsAt: new Date(now - clockSkewMs) });
+}
+
+const alertsSchema = z.array(z.object({ labels: z.record(z.string(), z.string()) }));
+
+/** Lists the names of the firing alerts of a notice's topic and cluster, including silenced and inhibited ones. */
+async function listFiring(call: CallService, { topic, cluster = "" }: Notice, abortable: Abortable) {
+  const request = { method: "GET", path: "/api/v2/alerts", query: { filter: `topic="${topic}"` } } as const;
+  const { data } = alertsSchema.safeParse(parseJson(requireSuccess(await call(request, abortable))));
+  if (data === undefined) throw deliveryFailed("its response isn't a list of alerts");
+
+  const ours = data.filter(({ labels }) => labels["topic"] === topic && (labels["cluster"] ?? "") === cluster);
+  return ours.map(({ labels }) => labels["alertname"]);
 }
 
 function rulesFor({ event, topic }: Notice): readonly AlertRule[] {

@@ -8,7 +8,6 @@ import { describeFailure, fetchRetrying, isNetworkFailure, isOutageStatus, readT
 /** A request to a secret URL. `text` is sent unchanged. Without `text`, `body` is sent as JSON. */
 export interface UrlRequest extends ServiceRequest {
   readonly text?: string;
-  readonly query?: Readonly<Record<string, string>>;
 }
 
 const attemptMs = 5_000;

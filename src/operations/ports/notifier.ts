@@ -51,6 +51,7 @@ export interface Notifier {
 export interface ServiceRequest {
   readonly method: "GET" | "POST" | "DELETE";
   readonly path: string;
+  readonly query?: Readonly<Record<string, string>>;
   readonly body?: object;
 }
 

@@ -154,7 +154,7 @@ describe("Notifier.send()", () => {
   });
 
   test("calls Alertmanager below the path of its URL", async () => {
-    const { path } = await receive("alertmanager", failed, (base) => `${base}/alertmanager/`);
+    const { path } = await receive("alertmanager", { ...failed, topic: "backup" }, (base) => `${base}/alertmanager/`);
 
     expect(path).toBe("/alertmanager/api/v2/alerts");
   });
