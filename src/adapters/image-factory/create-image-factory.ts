@@ -190,7 +190,7 @@ async function parseBody(response: Response, query: ImageQuery): Promise<unknown
  */
 async function callRegistry(method: ImageLookup["method"], query: ImageQuery, path?: string): Promise<Response> {
   const { factory, reference } = query;
-  const { host, name, tag, digest } = imageReferencePattern.exec(reference)?.groups ?? {};
+  const { host, name, tag, digest } = imageReferencePattern.exec(withApiHost(reference))?.groups ?? {};
   if (host === undefined || name === undefined) throw checkFailed(reference, "it isn't a full image reference");
 
   const lookup = { ...query, name, method };
@@ -199,8 +199,26 @@ async function callRegistry(method: ImageLookup["method"], query: ImageQuery, pa
   const url = requireAllowedUrl(`${scheme}//${host}/v2/${name}/${path ?? manifest}`, lookup);
 
   const first = await sendFollowingRedirects(url, lookup);
-  if (first.status !== 401) return first;
-  return sendFollowingRedirects(url, lookup, await getToken(first, lookup));
+  const response =
+    first.status === 401 ? await sendFollowingRedirects(url, lookup, await getToken(first, lookup)) : first;
+
+  // A web server or a proxy's login page responds with 200 for any image.
+  const isWebPage = response.ok && /html/i.test(response.headers.get("content-type") ?? "");
+  if (isWebPage) throw checkFailed(reference, "its registry responded with a web page");
+  return response;
+}
+
+/**
+ * Names the host and path at which Docker Hub serves an image. A reference without a host also means Docker Hub.
+ *
+ * The host docker.io only redirects to a home page: https://github.com/home-assistant/supervisor/issues/6525
+ */
+function withApiHost(reference: string): string {
+  const [, host = "docker.io", rest = ""] = /^(?:([^/]*[.:][^/]*|localhost)\/)?(.*)$/s.exec(reference) ?? [];
+  if (host !== "docker.io" && host !== "index.docker.io") return reference;
+
+  const namespace = rest.includes("/") ? "" : "library/";
+  return `registry-1.docker.io/${namespace}${rest}`;
 }
 
 /** Follows redirects manually, to check each address. */

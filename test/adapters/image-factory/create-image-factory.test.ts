@@ -81,6 +81,24 @@ describe("createImageFactory()", () => {
     expect(service.requests[1]?.query.get("scope")).toBe(`repository:metal-installer/${id}:pull`);
   });
 
+  test.for([
+    ["docker.io/alice/installer:v1", "alice/installer"],
+    ["index.docker.io/alice/installer:v1", "alice/installer"],
+    ["alice/installer:v1", "alice/installer"],
+    ["docker.io/installer:v1", "library/installer"],
+  ] as const)("asks Docker Hub's API for %s", async ([reference, name]) => {
+    const manifest = `https://registry-1.docker.io/v2/${name}/manifests/v1`;
+    const fetch = async (url: unknown) => new Response(null, { status: String(url) === manifest ? 200 : 404 });
+    expect(await createImageFactory({ url: "https://factory.test", fetch }).hasImage(reference, { signal })).toBe(true);
+  });
+
+  test("doesn't take a web page for a manifest", async () => {
+    const { factory, image } = await start({
+      fault: () => ({ status: 200, headers: { "content-type": "text/html" } }),
+    });
+    await expect(factory.hasImage(image("own/talos:v1"), { signal })).rejects.toMatchObject({ code: "factory_failed" });
+  });
+
   test("treats a version that cannot be built as missing", async () => {
     const { factory, image } = await start({ fault: () => ({ status: 400 }) });
     expect(await factory.hasImage(image(`installer/${id}:v1.13.8`), { signal })).toBe(false);
@@ -129,10 +147,9 @@ describe("createImageFactory()", () => {
   test.for([
     "10.0.0.1/installer/x:v1",
     "localhost:6443/installer/x:v1",
-    "intranet/installer/x:v1",
+    "intranet:443/installer/x:v1",
     "[::1]/installer/x:v1",
     "user:pw@example.com/installer/x:v1",
-    "installer",
     "not an image",
   ])("hasImage() does not contact %s", async (reference) => {
     const fetch = async () => Promise.reject(new Error("contacted"));
