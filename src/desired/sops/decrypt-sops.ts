@@ -4,12 +4,12 @@ import { armor, Decrypter } from "age-encryption";
 import { UserError } from "../../shared/errors.ts";
 import {
   type ConfigNode,
-  type ConfigPath,
   childrenOf,
   mapScalars,
   nodeAt,
   type ScalarNode,
   scalarAt,
+  scalarsWithPaths,
 } from "../../talos/tree/config-node.ts";
 import { goScalar } from "../../talos/tree/go-scalar.ts";
 import { type EncryptedValue, parseEncrypted, type SopsFile } from "./sops-file.ts";
@@ -26,28 +26,29 @@ export async function decryptSops(source: SopsFile, keys: string): Promise<reado
   const key = await decryptDataKey(source, keys);
   const macOnlyEncrypted = scalarAt(source.metadata, "mac_only_encrypted")?.value === true;
   const mac = createHash("sha512").update(macOnlyEncrypted ? onlyEncryptedPrefix : "", "hex");
+  const byCiphertext = new Map<string, ReturnType<typeof toTypedScalar>>();
 
-  // This also feeds the MAC, so it must visit each value once, in the order of the file.
-  const decryptScalar = (node: ScalarNode, path: ConfigPath): ScalarNode => {
+  // The MAC covers each value once, in the order of the file. That includes values that a merge key overrides.
+  for (const { node, path } of source.unmerged.flatMap((root) => scalarsWithPaths(root))) {
     const encrypted = parseEncrypted(node);
     const names = path.filter((step) => typeof step === "string");
     if (encrypted === undefined) {
       if (needsEncryption(source, node, names))
         throw decryptionError(source, "a value isn't encrypted", restoreHint, node);
       if (!macOnlyEncrypted) mac.update(macText(node));
-      return node;
+      continue;
     }
 
     // The value's map keys are authenticated with it, without list positions: `machine:ca:key:`.
     const bytes = decrypt(encrypted, key, `${names.join(":")}:`);
     if (bytes === undefined) throw decryptionError(source, "a value was changed or moved", restoreHint, node);
     mac.update(bytes);
-    return { ...node, ...toTypedScalar(bytes.toString(), encrypted.type) };
-  };
+    byCiphertext.set(node.text, toTypedScalar(bytes.toString(), encrypted.type));
+  }
 
-  const documents = source.documents.map((root) => mapScalars(root, decryptScalar));
-  if (readMac(source, key) === mac.digest("hex").toUpperCase()) return documents;
-  throw decryptionError(source, "its MAC doesn't match its content", restoreHint);
+  if (readMac(source, key) !== mac.digest("hex").toUpperCase())
+    throw decryptionError(source, "its MAC doesn't match its content", restoreHint);
+  return source.documents.map((root) => mapScalars(root, (node) => ({ ...node, ...byCiphertext.get(node.text) })));
 }
 
 /** Decrypts the file's AES data key by trying each age key on each recipient's entry. */

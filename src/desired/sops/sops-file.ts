@@ -14,6 +14,8 @@ export interface SopsFile {
   readonly file: string;
   /** The file's documents, without the SOPS metadata and encrypted comments. */
   readonly documents: readonly ConfigNode[];
+  /** The same documents as SOPS authenticates them. To SOPS 3.13, the merge key `<<` is an ordinary key. */
+  readonly unmerged: readonly ConfigNode[];
   /** The `sops` section. Undefined for an unencrypted file. */
   readonly metadata: ConfigNode | undefined;
 }
@@ -22,12 +24,17 @@ export interface SopsFile {
 export function parseSopsFile(text: string, file: string, { isSource = false } = {}): SopsFile {
   const all = parseYaml(text, { file, isSource });
   const metadata = nodeAt(all[0], "sops.mac") && nodeAt(all[0], "sops");
-  if (metadata === undefined) return { file, documents: all, metadata };
+  if (metadata === undefined) return { file, documents: all, unmerged: all, metadata };
 
-  const documents = all
+  const documents = withoutMetadata(all);
+  const unmerged = text.includes("<<") ? withoutMetadata(parseYaml(text, { file, keepsMergeKeys: true })) : documents;
+  return { file, documents, unmerged, metadata };
+}
+
+function withoutMetadata(documents: readonly ConfigNode[]): readonly ConfigNode[] {
+  return documents
     .map((root) => (root.kind === "map" ? mapChildren(root, (node, key) => (key === "sops" ? undefined : node)) : root))
     .map((root) => mapScalars(root, (node) => (parseEncrypted(node)?.type === "comment" ? undefined : node)));
-  return { file, documents, metadata };
 }
 
 export interface EncryptedValue {

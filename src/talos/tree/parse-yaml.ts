@@ -30,6 +30,8 @@ export interface ParseOptions {
    * Text from a program, such as a node's config or a Helm chart, has to be read as it is.
    */
   readonly isSource?: boolean;
+  /** Reads `<<` as an ordinary key, instead of merging its value. */
+  readonly keepsMergeKeys?: boolean;
 }
 
 /** Reports a duplicate key, an invisible character or an alias without an anchor, in YAML whose syntax is otherwise valid. */
@@ -153,7 +155,7 @@ class Reader {
     for (const { key, value } of map.items) {
       if (key === null || !isScalar(key)) throw this.invalid("a key must be a plain value", (key ?? map).range[0]);
       let name = scalarText(key as Scalar.Parsed);
-      if (name === "<<" && key.type === "PLAIN") {
+      if (name === "<<" && key.type === "PLAIN" && !this.options.keepsMergeKeys) {
         this.mergeInto(entries, mergedKeys, value, depth, key.range[0]);
         continue;
       }

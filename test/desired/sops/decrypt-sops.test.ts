@@ -48,3 +48,14 @@ test("decryptSops() refuses a changed plain value only if the MAC covers it", as
   await expect(decrypt(read("whole.sops").replace("- word", "- other"))).rejects.toMatchObject(refusal);
   await expect(decrypt(read("partial.sops").replace("- word", "- other"))).resolves.toHaveLength(2);
 });
+
+// The real sops encrypted merge-keys.yaml.
+test("decryptSops() applies merge keys after it has verified the file", async () => {
+  const expected = parseYaml(read("merge-keys"), { file: "plain" }).map(plainNode);
+  expect((await decrypt(read("merge-keys.sops"))).map(plainNode)).toEqual(expected);
+});
+
+test("decryptSops() refuses a value that was moved out of a merge key", async () => {
+  const moved = read("merge-keys.sops").replace(/( +!!merge <<:\n) {4}( +user:.*\n)/, "$2$1");
+  await expect(decrypt(moved)).rejects.toMatchObject(refusal);
+});
