@@ -167,7 +167,8 @@ jobs:
     if: |-
       always() && (contains(needs.*.result, 'failure') || contains(needs.*.result, 'cancelled')) &&
       (needs.plan.result == 'success' && needs.plan.outputs.operations != '' || inputs.operation ||
-      github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' && !inputs.command)
+      github.event_name == 'push' || github.event_name == 'schedule' ||
+      github.event_name == 'workflow_dispatch' && !inputs.command)
     name: close ${{ matrix.operation.command }}
     strategy:
       fail-fast: false

@@ -15,14 +15,14 @@ import { findReviewEnvironment } from "../command/post-merge-notice.ts";
 import type { Job } from "../job/open-job.ts";
 import { writeOutputs } from "../job/outputs.ts";
 
+const notListed = "GitHub doesn't list the latest push or its pull request yet";
+
 /** Plans the syncs that are due. Returns true if any of them is new rather than resumed. */
-export async function planMerges(job: Job): Promise<boolean> {
+export async function planMerges(job: Job, { isPush = false } = {}): Promise<boolean> {
   const { inputs, publisher, repository } = job;
   const { name, sha, settings } = await readBranch(repository);
   const isListed = await awaitPush(repository.github, { name, sha }, { clock: realClock, signal: repository.signal });
-  if (!isListed) {
-    publisher.log.warn("GitHub doesn't list the latest push or its pull request yet. Start this workflow again.");
-  }
+  if (!isListed) publisher.log.warn(`${notListed}. Start this workflow again.`);
 
   const clusters = chooseClusters(settings, { name: inputs.cluster, selectors: ["all"] });
   const readReport = openReports(clusters, sha, job, lookUpReports(parseReports(inputs.reports)));
@@ -36,6 +36,7 @@ export async function planMerges(job: Job): Promise<boolean> {
       startsSync ||= isNew;
       const place = { number: operations.length + 1, cluster: cluster.name, runner: cluster.runner };
       if (operation) operations.push({ ...operation, ...place });
+      else if (isPush && !isListed) failures.push(`${cluster.name}: ${notListed}`);
       await reportToLaterClusters(cluster, { sha, settings }, readReport, job);
     } catch (error) {
       if (!(error instanceof UserError)) throw error;

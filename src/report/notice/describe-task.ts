@@ -17,7 +17,7 @@ export interface ScheduledTask {
 const names: Readonly<Record<TaskTopic, string>> = {
   backup: "The etcd backup",
   drift: "The drift check",
-  sync: "The scheduled sync",
+  sync: "The automatic sync",
 };
 
 /** Builds the notice for a scheduled run. If `failures` is empty, the notice resolves the earlier one. */
