@@ -15,9 +15,14 @@ import { checkDefaultBranch } from "../command/check-default-branch.ts";
 import { readSyncState } from "../command/read-sync-state.ts";
 import type { Job } from "../job/open-job.ts";
 import { describeError } from "../job/outputs.ts";
+import { correctComments } from "./correct-comments.ts";
 import { sectionContext } from "./note-news.ts";
 
-/** Reads the nodes, the last operations and the talosconfig. A section that can't be read says so. */
+/**
+ * Reads the nodes, the last operations and the talosconfig. A section that can't be read says so.
+ *
+ * It also corrects the comments that contradict the last operations.
+ */
 export async function readSections(cluster: Cluster, sha: string, job: Job): Promise<Sections> {
   const { connector, publisher, repository } = job;
   const { redactor } = publisher;
@@ -38,7 +43,11 @@ export async function readSections(cluster: Cluster, sha: string, job: Job): Pro
       publisher.log.info(`Cannot check the default branch: ${defaultBranch.reason}`);
     return composeNodes(report, { ...sync, defaultBranch }, { ...context, redactor });
   };
-  const readOperations = async () => composeOperations(await readHistory(request, ports, repository), context);
+  const readOperations = async () => {
+    const history = await readHistory(request, ports, repository);
+    await correctComments(history.operations, cluster, job);
+    return composeOperations(history, context);
+  };
   const readAccess = async () => {
     const certificate = await readClientCertificate(cluster, connector.optionsFor(cluster));
     return composeAccess({ ...certificate, isDue: isDueForRenewal(certificate) }, context.now);

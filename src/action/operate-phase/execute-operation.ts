@@ -162,7 +162,8 @@ function announcerOf(
   // A workflow starts a handover run, so the requester comes from the journal.
   const requester = (handOver && approvedJournal?.requester) || author.login;
   const origin = { reader: inComment, url: publisher.links.runUrl, threadUrl: threadOf(context.event, publisher) };
-  return { ...origin, cluster, audit, notifier, requester, approvedBy, warn: publisher.log.warn };
+  const { pullRequest } = context.event;
+  return { ...origin, cluster, audit, notifier, requester, approvedBy, pullRequest, warn: publisher.log.warn };
 }
 
 /** Decides who is notified of an operation's ending. */

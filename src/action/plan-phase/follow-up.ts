@@ -8,6 +8,7 @@ import { describeEnding } from "../../report/notice/describe-ending.ts";
 import type { DefaultBranchState } from "../../report/sync-state.ts";
 import { UserError } from "../../shared/errors.ts";
 import { checkDefaultBranch } from "../command/check-default-branch.ts";
+import { correctComments } from "../dashboard/correct-comments.ts";
 import type { Job } from "../job/open-job.ts";
 import { tell } from "../job/tell.ts";
 
@@ -26,6 +27,8 @@ export async function followUp(cluster: Cluster, matchesGit: boolean, job: Job):
       repository.filesAt(repository.run.sha),
       async ({ write: { lock }, audit, clock }) => {
         await updateNotice(await reviewLastOperation({ lock, audit, clock }, repository), { cluster, matchesGit }, job);
+        // With a dashboard, every run does this when it reads the history.
+        if (!cluster.dashboard) await correctComments(await audit.readHistory(repository), cluster, job);
       },
     );
   } catch (error) {

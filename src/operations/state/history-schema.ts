@@ -35,6 +35,8 @@ export const historyEntrySchema = z.object({
   approvedBy: z.array(text),
   /** The workflow run. Missing for the CLI. */
   url: z.optional(text),
+  /** The pull request or issue whose comment shows the progress. */
+  pullRequest: z.optional(z.int().check(z.gt(0))),
   /** Unix milliseconds, as is `endedAt`. */
   startedAt: time,
   endedAt: z.optional(time),

@@ -18,6 +18,8 @@ export interface Announcer extends NoticeOrigin {
   /** The user who requested this run. For `continue`, this may not be the original requester. */
   readonly requester: string;
   readonly approvedBy: readonly string[];
+  /** The pull request or issue whose comment shows the progress. */
+  readonly pullRequest?: number;
   readonly warn: (message: string) => void;
 }
 

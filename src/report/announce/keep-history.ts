@@ -13,11 +13,11 @@ import { type Announcer, createWriteQueue, type Progress, type ProgressListener 
 export async function keepHistory(
   { plan, isResumed, hasLock }: OperationStart,
   first: Progress,
-  { audit, clock, requester, approvedBy, url, warn }: Announcer & { readonly clock: Clock },
+  { audit, clock, requester, approvedBy, url, pullRequest, warn }: Announcer & { readonly clock: Clock },
 ): Promise<ProgressListener> {
   const queue = createWriteQueue();
   const { id, command, revision } = first;
-  const header = { id, command, revision, isResumed, requester, approvedBy, url, startedAt: clock.now() };
+  const header = { id, command, revision, isResumed, requester, approvedBy, url, pullRequest, startedAt: clock.now() };
   const entryOf = (progress: Progress): HistoryEntry => {
     const { state, endedAt, reason } = progress;
     return {
