@@ -53,13 +53,14 @@ async function openRepository({ isOrganization = false, isPrivate = false, usedC
   };
 }
 
+// Before a lookup, one call reads the rate limit from its headers.
 test.each([
-  { who: "a stranger", author: "mallory", isAdmitted: false, restCalls: 0 },
-  { who: "a stranger in an organization", author: "mallory", isOrganization: true, isAdmitted: false, restCalls: 1 },
-  { who: "a private member", author: "carol", isOrganization: true, seenAs: "NONE", isAdmitted: true, restCalls: 1 },
+  { who: "a stranger", author: "mallory", isAdmitted: false, restCalls: 1 },
+  { who: "a stranger in an organization", author: "mallory", isOrganization: true, isAdmitted: false, restCalls: 2 },
+  { who: "a private member", author: "carol", isOrganization: true, seenAs: "NONE", isAdmitted: true, restCalls: 2 },
   { who: "a reader of a private repository", author: "dan", isPrivate: true, isAdmitted: true, restCalls: 0 },
-  { who: "a person whom a rule names", author: "guest", isAdmitted: true, restCalls: 3 },
-  { who: "a stranger named like a setting", author: "nodes", isAdmitted: false, restCalls: 3 },
+  { who: "a person whom a rule names", author: "guest", isAdmitted: true, restCalls: 4 },
+  { who: "a stranger named like a setting", author: "nodes", isAdmitted: false, restCalls: 4 },
   { who: "a collaborator when calls are scarce", author: "carol", usedCalls: 900, isAdmitted: true, restCalls: 0 },
   { who: "a stranger when calls are scarce", author: "nodes", usedCalls: 500, isAdmitted: false, restCalls: 0 },
 ])("the comment of $who costs the admit phase $restCalls REST calls", async (row) => {
