@@ -61,6 +61,61 @@ var require_promises = __commonJS({
   }
 });
 
+// required:node:buffer
+var require_node_buffer = __commonJS({
+  "required:node:buffer"(exports2, module2) {
+    module2.exports = __require("node:buffer");
+  }
+});
+
+// node_modules/@exodus/bytes/fallback/encoding.api.js
+function isAnyArrayBuffer(x) {
+  if (x instanceof ArrayBuffer) return true;
+  if (globalThis.SharedArrayBuffer && x instanceof SharedArrayBuffer) return true;
+  if (!x || typeof x.byteLength !== "number") return false;
+  const s = Object.prototype.toString.call(x);
+  return s === "[object ArrayBuffer]" || s === "[object SharedArrayBuffer]";
+}
+function fromSource(x) {
+  if (x instanceof Uint8Array) return x;
+  if (ArrayBuffer.isView(x)) return new Uint8Array(x.buffer, x.byteOffset, x.byteLength);
+  if (isAnyArrayBuffer(x)) {
+    if ("detached" in x) return x.detached === true ? new Uint8Array() : new Uint8Array(x);
+    try {
+      return new Uint8Array(x);
+    } catch {
+      return new Uint8Array();
+    }
+  }
+  throw new TypeError("Argument must be a SharedArrayBuffer, ArrayBuffer or ArrayBufferView");
+}
+function getBOMEncoding(input) {
+  const u8 = fromSource(input);
+  if (u8.length >= 3 && u8[0] === 239 && u8[1] === 187 && u8[2] === 191) return "utf-8";
+  if (u8.length < 2) return null;
+  if (u8[0] === 255 && u8[1] === 254) return "utf-16le";
+  if (u8[0] === 254 && u8[1] === 255) return "utf-16be";
+  return null;
+}
+var init_encoding_api = __esm({
+  "node_modules/@exodus/bytes/fallback/encoding.api.js"() {
+  }
+});
+
+// node_modules/@exodus/bytes/fallback/encoding.js
+var init_encoding = __esm({
+  "node_modules/@exodus/bytes/fallback/encoding.js"() {
+    init_encoding_api();
+  }
+});
+
+// node_modules/@exodus/bytes/encoding-lite.js
+var init_encoding_lite = __esm({
+  "node_modules/@exodus/bytes/encoding-lite.js"() {
+    init_encoding();
+  }
+});
+
 // src/shared/errors.ts
 function isAboutFiles(error) {
   return error instanceof UserError && !error.isOutage && error.code !== "github_failed";
@@ -96,6 +151,33 @@ var init_errors = __esm({
         this.isOutage = options2.isOutage ?? false;
       }
     };
+  }
+});
+
+// src/shared/decode-text.ts
+function decodeFile(bytes, file, code = "input_invalid") {
+  const text2 = decodeText(bytes);
+  if (text2 !== void 0) return withoutLoneCr(text2);
+  throw new UserError(`Cannot read ${file}: it ${notText}`, { code, hint: "Save it as UTF-8.", location: { file } });
+}
+function decodeText(bytes) {
+  try {
+    const text2 = new TextDecoder(getBOMEncoding(bytes) ?? "utf-8", { fatal: true }).decode(bytes);
+    return text2.includes("\0") ? void 0 : text2;
+  } catch {
+    return void 0;
+  }
+}
+function withoutLoneCr(text2) {
+  return text2.replace(/\r(?!\n)/g, "\n");
+}
+var notText;
+var init_decode_text = __esm({
+  "src/shared/decode-text.ts"() {
+    "use strict";
+    init_encoding_lite();
+    init_errors();
+    notText = "isn't text in UTF-8, or in UTF-16 with a byte order mark";
   }
 });
 
@@ -1789,8 +1871,8 @@ var init_schemas = __esm({
       });
       defineLazyInternal(inst, "pattern", (zod) => {
         if (zod.def.options.every((o) => o._zod.pattern)) {
-          const patterns = zod.def.options.map((o) => o._zod.pattern);
-          return new RegExp(`^(${patterns.map((p) => cleanRegex(p.source)).join("|")})$`);
+          const patterns2 = zod.def.options.map((o) => o._zod.pattern);
+          return new RegExp(`^(${patterns2.map((p) => cleanRegex(p.source)).join("|")})$`);
         }
         return void 0;
       });
@@ -2886,7 +2968,7 @@ var init_plain_text = __esm({
 });
 
 // src/adapters/github/require-api-response.ts
-function requireApiResponse({ ok, status }, body) {
+function requireApiResponse(url3, { ok, status }, body) {
   const isRedirect = status >= 300 && status < 400;
   if (isRedirect || isOutageStatus(status)) return;
   const decoder = new TextDecoder();
@@ -2897,16 +2979,26 @@ function requireApiResponse({ ok, status }, body) {
   const bracket = closingBrackets[start.charAt(0)];
   if (ok && bracket !== void 0 && !end2.endsWith(bracket))
     throw new UnexpectedResponseError("incomplete JSON", status);
+  const mayHaveQueryErrors = ok && url3.endsWith("/graphql") && body.includes('"errors"');
+  if (!mayHaveQueryErrors) return;
+  const errors = [fieldsOf(parseJson(body.toString()))["errors"] ?? []].flat().map(fieldsOf);
+  const internal = errors.find(isInternalError);
+  if (internal) throw new UnexpectedResponseError("an internal error", status, String(internal["message"] ?? ""));
+}
+function isInternalError({ type, message, locations, extensions }) {
+  if (type !== void 0) return type === "INTERNAL" || type === "SERVICE_UNAVAILABLE";
+  return (locations ?? extensions) === void 0 || String(message).startsWith("Something went wrong");
 }
 var UnexpectedResponseError, sampleBytes, closingBrackets;
 var init_require_api_response = __esm({
   "src/adapters/github/require-api-response.ts"() {
     "use strict";
     init_network();
+    init_untrusted_json();
     UnexpectedResponseError = class extends Error {
       name = "UnexpectedResponseError";
       status;
-      /** The start of an HTML page, which is untrusted. Empty for other bodies. */
+      /** The start of an HTML page or the message of an internal error, which is untrusted. Otherwise empty. */
       pageStart;
       constructor(received, status, pageStart = "") {
         super(received);
@@ -2921,8 +3013,9 @@ var init_require_api_response = __esm({
 
 // src/adapters/github/describe-request.ts
 function describeRequestError(error) {
-  const { name: name2, request: request3, response, cause } = fieldsOf(error);
-  if (name2 === "GraphqlResponseError") return describeGraphqlErrors(response);
+  const queryResult = queryResultOf(error);
+  if (queryResult !== void 0) return describeGraphqlErrors(queryResult);
+  const { request: request3, response, cause } = fieldsOf(error);
   const { method, url: url3 } = fieldsOf(request3);
   if (typeof method !== "string" || typeof url3 !== "string") return void 0;
   const { status, data } = fieldsOf(response);
@@ -2933,6 +3026,11 @@ function describeRequestError(error) {
   }
   if (typeof status !== "number") return `${call} failed: ${describeFailure(cause, requestTimeoutMs)}`;
   return describeResponse(call, status, data);
+}
+function queryResultOf(error) {
+  const { name: name2, response, data } = fieldsOf(error);
+  const body = fieldsOf(name2 === "GraphqlResponseError" ? response : data);
+  return "errors" in body ? body : void 0;
 }
 function describeGraphqlErrors(body) {
   return describeResponse("POST /graphql", 200, body);
@@ -3011,9 +3109,10 @@ function isRefused(error) {
 }
 function isUnavailable(error) {
   if (error instanceof Error && error.cause instanceof UnexpectedResponseError) return true;
+  if (isRateLimit(error)) return true;
   const response = responseOf(error);
   if (response === void 0) return error instanceof Error && isNetworkFailure(error.cause);
-  return isOutageStatus(response.status) || response.status === 403 && isRateLimit(response);
+  return isOutageStatus(response.status);
 }
 function failureReason(error, needs) {
   const reason = describeRequestError(error) ?? `unexpected ${error instanceof Error ? error.name : "error"}`;
@@ -3033,8 +3132,13 @@ function acceptedPermissions(error) {
   if (typeof accepted !== "string" || !/^[a-z_=;, ]{1,200}$/.test(accepted)) return void 0;
   return accepted.replaceAll("=", ": ").replaceAll("_", "-").replaceAll("; ", " or ");
 }
-function isRateLimit(response) {
-  return response?.headers["x-ratelimit-remaining"] === "0" || response?.headers["retry-after"] !== void 0;
+function isRateLimit(error) {
+  const queryErrors = [queryResultOf(error)?.["errors"]].flat();
+  if (queryErrors.some((entry) => String(fieldsOf(entry)["type"]).startsWith("RATE_LIMIT"))) return true;
+  const response = responseOf(error);
+  if (response?.status !== 403) return false;
+  const { "x-ratelimit-remaining": remaining, "retry-after": retryAfter } = response.headers;
+  return remaining === "0" || retryAfter !== void 0 || /\bsecondary rate\b/i.test(String(error));
 }
 function responseOf(error) {
   if (!(error instanceof Error) || !("response" in error) || !("status" in error)) return void 0;
@@ -3052,6 +3156,7 @@ var init_github_error = __esm({
     init_errors();
     init_network();
     init_proxy_error();
+    init_untrusted_json();
     init_describe_request();
     init_require_api_response();
   }
@@ -3085,6 +3190,35 @@ var init_memoize = __esm({
     "use strict";
     maxEntries = 256;
     maxTotalLength = 1024 * 1024;
+  }
+});
+
+// src/adapters/github/track-quotas.ts
+function trackQuotas(client, quotas = /* @__PURE__ */ new Map()) {
+  const record2 = (response, { url: url3 }) => {
+    const header = (name2) => fieldsOf(fieldsOf(response)["headers"])[`x-ratelimit-${name2}`];
+    if (header("remaining") === void 0 || url3.endsWith("/rate_limit")) return;
+    const number2 = (name2) => Number(header(name2));
+    const quota = { limit: number2("limit"), remaining: number2("remaining"), reset: number2("reset") };
+    quotas.set(String(header("resource") ?? "core"), quota);
+  };
+  quotasByClient.set(client, quotas);
+  client.hook.after("request", record2);
+  client.hook.error("request", (error, request3) => {
+    record2(fieldsOf(error)["response"], request3);
+    throw error;
+  });
+}
+function quotasOf(client) {
+  return once2(quotasByClient, client, () => /* @__PURE__ */ new Map());
+}
+var quotasByClient;
+var init_track_quotas = __esm({
+  "src/adapters/github/track-quotas.ts"() {
+    "use strict";
+    init_memoize();
+    init_untrusted_json();
+    quotasByClient = /* @__PURE__ */ new WeakMap();
   }
 });
 
@@ -3983,7 +4117,7 @@ var init_consents = __esm({
       keys: "A CA, key or token changes. Nodes, pods and stored data depend on the old one.",
       access: "A cluster key is exposed in a new place, or another host gains control of a node.",
       identity: "The name, endpoint or role of the cluster or a node changes.",
-      network: "A cluster-wide network setting changes.",
+      network: "A network setting changes in a way that can't be tested first, so nodes or pods can lose their connection.",
       "control-plane": "etcd or a control plane component can become unavailable.",
       disks: "Data on a disk can be lost, or become unreadable.",
       boot: "The node keeps running, but its next boot can fail.",
@@ -3993,7 +4127,7 @@ var init_consents = __esm({
       "kubernetes-version": "The Kubernetes version changes without the ordered rollout and checks of `upgrade-k8s`.",
       "unhealthy-nodes": "A config is applied to healthy nodes while another node is unhealthy. If the config is the cause, they fail too.",
       "no-effect": "Talos may reject or ignore part of the config, and no probe or test pod runs. Every node may lose functionality, or fail at its next boot.",
-      "failing-checks": "The operation doesn't wait for the check failures that its plan lists, and skips the check Jobs. This can lose data if one of them protects storage other than Longhorn or Ceph. Any other failure pauses the operation, without a rollback.",
+      "failing-checks": "The operation doesn't wait for the check failures that its plan lists, and skips the check Jobs. This can lose data if one of them protects storage that the storage rule doesn't know. Any other failure pauses the operation, without a rollback.",
       "last-copy": "A node goes down or is wiped although it may have the last healthy copy of the volumes that the plan lists. Those volumes become unavailable, and their data can be lost. Your own checks of that storage are skipped.",
       "no-hooks": "Your Jobs before and after the operation don't run. The cluster isn't prepared for the operation, and isn't cleaned up afterwards.",
       "lose-fallback": "The install overwrites the node's last working Talos version. If the new version fails, you need console access to recover.",
@@ -4229,6 +4363,15 @@ var init_read_value = __esm({
   }
 });
 
+// src/shared/storage-names.ts
+var storageNames;
+var init_storage_names = __esm({
+  "src/shared/storage-names.ts"() {
+    "use strict";
+    storageNames = ["Ceph", "CloudNativePG", "LINSTOR", "Longhorn", "Mayastor", "miroir"];
+  }
+});
+
 // src/desired/cluster/silence-rules.ts
 function isGoPattern(pattern) {
   const withoutFlags = pattern.replace(/\(\?[imsU-]+\)/g, "");
@@ -4296,6 +4439,7 @@ var init_settings_schema = __esm({
     init_command();
     init_permission();
     init_read_value();
+    init_storage_names();
     init_silence_rules();
     init_windows();
     described = describe2;
@@ -4483,13 +4627,17 @@ var init_settings_schema = __esm({
       allowEmpty: optional2(boolean2(), "Pass if no object matches. The kind must still exist (default: false)."),
       timeout: optional2(
         duration2,
-        "How long an operation waits for the check to pass before pausing or rolling back (default: 30m for Ceph, 1h for Longhorn, otherwise 10m)."
+        "How long an operation waits for the check to pass before pausing or rolling back (default: the storage rule's limit for a storage check, otherwise 10m)."
       ),
       onFailure: optional2(
         _enum(["wait", "revert"]),
         "Whether to wait or roll back when the check passed before a change but keeps failing afterwards (default: wait)."
       ),
       guards,
+      storage: optional2(
+        _enum(storageNames),
+        "The replicated storage that this check answers for while talos-chatops can't read that storage itself."
+      ),
       description: optional2(string2(), "The check's name in reports (default: kind and name).")
     });
     job = strictObject({
@@ -4611,7 +4759,10 @@ var init_settings_schema = __esm({
         duration2,
         "How long a changed node has to stay healthy before the next node starts (default: 30s)."
       ),
-      autoRevert: optional2(boolean2(), "Automatically roll back a node that fails after a change (default: true)."),
+      autoRevert: optional2(
+        boolean2(),
+        "Automatically roll back a node that fails after a change (default: true). A network change without a reboot is always rolled back."
+      ),
       testPod: optional2(
         union([matching2(/^[a-z0-9[][\w.:/@[\]-]*$/, testPodRule), literal(false)], testPodRule),
         `The BusyBox image of the pod that tests a node before and after its change, or false to disable the test pod (default: ${defaultTestPodImage}).`
@@ -12044,9 +12195,68 @@ var init_browser = __esm({
   }
 });
 
+// src/talos/tree/find-invisible.ts
+function findInvisible(text2) {
+  if (!invisible.test(text2)) return void 0;
+  for (const { type, source, offset } of listTokens(text2)) {
+    const pattern = patterns.has(type) ? patterns.get(type) : invisible;
+    const match = pattern?.exec(source);
+    if (match) return describe3(text2, offset + match.index + match[0].length - 1);
+  }
+  return void 0;
+}
+function* listTokens(text2) {
+  let offset = 0;
+  let nextScalar = "plain";
+  let isScalar3 = false;
+  for (const source of new Lexer().lex(text2)) {
+    const type = isScalar3 ? nextScalar : cst_exports.tokenType(source);
+    isScalar3 = type === "scalar";
+    if (isScalar3 || type === "doc-mode" || type === "flow-error-end") continue;
+    if (type === "block-scalar-header") nextScalar = "block-text";
+    if (type === "block-text") nextScalar = "plain";
+    yield { type, source, offset };
+    offset += source.length;
+  }
+}
+function describe3(text2, offset) {
+  const code = text2.charCodeAt(offset).toString(16).toUpperCase().padStart(4, "0");
+  return {
+    reason: `it contains ${names[code] ?? "an invisible character"} (U+${code})`,
+    hint: "Remove the character, or replace it with a normal space. If it belongs to a value, put the value in quotes.",
+    offset
+  };
+}
+var invisible, oldLineBreak, invisibleInIndent, invisibleInPlain, patterns, names;
+var init_find_invisible = __esm({
+  "src/talos/tree/find-invisible.ts"() {
+    "use strict";
+    init_browser();
+    invisible = /(?! )[\p{Z}\u0085\u00ad\u200b\u200e\u200f\u202a-\u202e\u2060\u2066-\u2069\ufeff]/u;
+    oldLineBreak = /[\u0085\u2028\u2029](?=\s*\S)/;
+    invisibleInIndent = new RegExp(`^ *${invisible.source}`, "mu");
+    invisibleInPlain = new RegExp(`(?!(?<=[\\p{L}\\p{N}])\\p{Zs}[\\p{L}\\p{N}])${invisible.source}`, "u");
+    patterns = /* @__PURE__ */ new Map([
+      ["plain", invisibleInPlain],
+      ["comment", oldLineBreak],
+      ["block-text", invisibleInIndent],
+      ["single-quoted-scalar", void 0],
+      ["double-quoted-scalar", void 0],
+      ["byte-order-mark", void 0]
+    ]);
+    names = {
+      "00A0": "a no-break space",
+      "202F": "a narrow no-break space",
+      "200B": "a zero-width space",
+      FEFF: "a byte order mark"
+    };
+  }
+});
+
 // src/talos/tree/parse-documents.ts
 function createParser({ merge: merge5 }) {
-  return memoize((text2) => {
+  return memoize((source) => {
+    const text2 = withoutLoneCr(source);
     const lineCounter = new LineCounter();
     const composer = new Composer({ merge: merge5, schema: "core", uniqueKeys: false, logLevel: "silent" });
     keepFirstProblem(composer);
@@ -12098,11 +12308,48 @@ var init_parse_documents = __esm({
   "src/talos/tree/parse-documents.ts"() {
     "use strict";
     init_browser();
+    init_decode_text();
     init_memoize();
     maxTokens = 1e6;
     maxOpenTokens = 200;
     parseDocuments = createParser({ merge: false });
     parseWithMergeKeys = createParser({ merge: true });
+  }
+});
+
+// src/talos/tree/yaml-problem.ts
+function describeYamlProblem(code) {
+  return texts2[code];
+}
+var texts2;
+var init_yaml_problem = __esm({
+  "src/talos/tree/yaml-problem.ts"() {
+    "use strict";
+    texts2 = {
+      ALIAS_PROPS: "an alias cannot have an anchor or tag",
+      BAD_ALIAS: "an alias is invalid",
+      BAD_COLLECTION_TYPE: "a tag does not fit its value",
+      BAD_DIRECTIVE: "a % directive is invalid",
+      BAD_DQ_ESCAPE: "a double-quoted string has an invalid escape",
+      BAD_INDENT: "the indentation is wrong, or a bracket is not closed",
+      BAD_PROP_ORDER: "an anchor or tag is in the wrong place",
+      BAD_SCALAR_START: "a value starts with a reserved character: quote it",
+      BLOCK_AS_IMPLICIT_KEY: "a value contains a second colon: quote it, or indent what follows",
+      BLOCK_IN_FLOW: "a block is inside brackets",
+      DUPLICATE_KEY: "a key occurs twice in one map",
+      IMPOSSIBLE: "the YAML is malformed",
+      KEY_OVER_1024_CHARS: "a key is longer than 1024 characters",
+      MISSING_CHAR: "a character is missing: a quote, a comma, a colon or a space",
+      MULTILINE_IMPLICIT_KEY: "a key runs over several lines, perhaps a missing colon or quote",
+      MULTIPLE_ANCHORS: "a value has two anchors",
+      MULTIPLE_DOCS: "the documents are not separated by ---",
+      MULTIPLE_TAGS: "a value has two tags",
+      NON_STRING_KEY: "a key must be a plain value",
+      RESOURCE_EXHAUSTION: "it is too large, or values are nested too deeply",
+      TAB_AS_INDENT: "a tab is used as indentation: use spaces",
+      TAG_RESOLVE_FAILED: "a tag does not fit its value",
+      UNEXPECTED_TOKEN: "the YAML is invalid: check the indentation and quotes"
+    };
   }
 });
 
@@ -12115,9 +12362,9 @@ async function readEntries({ layout, file, schema: schema7, toEntries: toEntries
   const text2 = await files.read(file, options2);
   const source = text2?.replace(/^ *- ENC\[.*,type:comment\]$/gm, "") ?? "";
   const { documents, lineCounter } = parseWithMergeKeys(source);
-  const invalid2 = (reason, offset = 0) => new UserError(`Cannot read the nodes in ${file}: ${reason}`, {
+  const invalid2 = (reason, offset = 0, hint = `Fix the file. See docs/guides/layouts.md for help with ${layout}.`) => new UserError(`Cannot read the nodes in ${file}: ${reason}`, {
     code: "config_invalid",
-    hint: `Fix the file. See docs/guides/layouts.md for help with ${layout}.`,
+    hint,
     location: { file, line: lineCounter.linePos(offset).line }
   });
   if (text2 === void 0)
@@ -12125,8 +12372,11 @@ async function readEntries({ layout, file, schema: schema7, toEntries: toEntries
       code: "file_missing",
       hint: `Check config.${layout} in the settings. ${movedFileHint}`
     });
+  const invisible2 = findInvisible(source);
+  if (invisible2) return invalid2(invisible2.reason, invisible2.offset, invisible2.hint);
   const [document = new Document()] = documents;
-  if (document.errors[0]) return invalid2("it isn't valid YAML", document.errors[0].pos[0]);
+  const [error] = document.errors;
+  if (error) return invalid2(describeYamlProblem(error.code), error.pos[0]);
   const offsetOf2 = (path5) => [path5, path5.slice(0, -1)].map((steps) => document.getIn(steps, true)).find(isNode)?.range?.[0];
   let data;
   try {
@@ -12154,7 +12404,9 @@ var init_read_node_list = __esm({
     init_mini();
     init_errors();
     init_init_hints();
+    init_find_invisible();
     init_parse_documents();
+    init_yaml_problem();
     maxNodes = 1e3;
   }
 });
@@ -21499,13 +21751,6 @@ var require_cjs = __commonJS({
   }
 });
 
-// required:node:buffer
-var require_node_buffer = __commonJS({
-  "required:node:buffer"(exports2, module2) {
-    module2.exports = __require("node:buffer");
-  }
-});
-
 // required:node:stream
 var require_node_stream = __commonJS({
   "required:node:stream"(exports2, module2) {
@@ -23310,9 +23555,9 @@ var require_cjs2 = __commonJS({
         clone2[property] = descriptor.get ? descriptor.get() : descriptor.value;
       }
     }
-    function copyOwnPropertiesStrict(value, clone2, state, names2, start) {
-      for (let index = start; index < names2.length; ++index) {
-        copyOwnDescriptor(value, clone2, names2[index], state);
+    function copyOwnPropertiesStrict(value, clone2, state, names3, start) {
+      for (let index = start; index < names3.length; ++index) {
+        copyOwnDescriptor(value, clone2, names3[index], state);
       }
       for (const symbol of Object.getOwnPropertySymbols(value)) {
         copyOwnDescriptor(value, clone2, symbol, state);
@@ -23449,9 +23694,9 @@ var require_cjs2 = __commonJS({
       const clone2 = copyPrimitiveWrapper(string4, state);
       state.cache.set(string4, clone2);
       const { length } = string4;
-      const names2 = Object.getOwnPropertyNames(string4);
-      const start = names2[length] === "length" ? length + 1 : length;
-      return copyOwnPropertiesStrict(string4, clone2, state, names2, start);
+      const names3 = Object.getOwnPropertyNames(string4);
+      const start = names3[length] === "length" ? length + 1 : length;
+      return copyOwnPropertiesStrict(string4, clone2, state, names3, start);
     }
     var DEFAULT_MAX_DEPTH = 1e3;
     function createDefaultCache() {
@@ -25113,11 +25358,11 @@ function merge4(defaults, route3, options2) {
 }
 function addQueryParameters(url3, parameters) {
   const separator = /\?/.test(url3) ? "&" : "?";
-  const names2 = Object.keys(parameters);
-  if (names2.length === 0) {
+  const names3 = Object.keys(parameters);
+  if (names3.length === 0) {
     return url3;
   }
-  return url3 + separator + names2.map((name2) => {
+  return url3 + separator + names3.map((name2) => {
     if (name2 === "q") {
       return "q=" + parameters.q.split("+").map(encodeURIComponent).join("+");
     }
@@ -34057,7 +34302,7 @@ function fetchWithin(timeoutMs) {
     try {
       const response = await fetch(input, { ...init2, signal });
       const body = await readBody(response);
-      requireApiResponse(response, body);
+      requireApiResponse(String(input), response, body);
       return Object.defineProperty(new Response(response.body && body, response), "url", { value: response.url });
     } catch (error) {
       if (init2?.signal?.aborted) throw abortError();
@@ -34079,6 +34324,7 @@ var init_create_client = __esm({
     init_limit_writes();
     init_read_body();
     init_require_api_response();
+    init_track_quotas();
     Client = Octokit2.plugin(retry, throttling);
     abortError = () => new DOMException("The request was aborted", "AbortError");
   }
@@ -34387,8 +34633,8 @@ var require_validation = __commonJS({
     exports2.validateMetricName = function(name2) {
       return metricRegexp.test(name2);
     };
-    exports2.validateLabelName = function(names2 = []) {
-      return names2.every((name2) => labelRegexp.test(name2));
+    exports2.validateLabelName = function(names3 = []) {
+      return names3.every((name2) => labelRegexp.test(name2));
     };
     exports2.validateLabel = function validateLabel(savedLabels, labels) {
       for (const label in labels) {
@@ -39201,6 +39447,7 @@ var realClock = {
 };
 
 // src/bot/main.ts
+init_decode_text();
 init_errors();
 
 // src/shared/proxy/choose-proxy.ts
@@ -39263,6 +39510,7 @@ var import_promises3 = __toESM(require_promises2(), 1);
 var import_node_os = __toESM(require_node_os(), 1);
 var import_node_path2 = __toESM(require_node_path(), 1);
 var import_node_util = __toESM(require_node_util(), 1);
+init_decode_text();
 init_errors();
 
 // src/adapters/workspace/write-file.ts
@@ -39279,8 +39527,8 @@ async function listBotFiles(environment2) {
   return paths2.filter(isBotFile).map((path5) => (0, import_node_path2.join)(folder, path5));
 }
 async function readAppFile(path5) {
-  const text2 = await (0, import_promises3.readFile)(path5, "utf8").catch(ignoreMissing);
-  return text2 === void 0 ? void 0 : { ...(0, import_node_util.parseEnv)(text2) };
+  const bytes = await (0, import_promises3.readFile)(path5).catch(ignoreMissing);
+  return bytes && { ...(0, import_node_util.parseEnv)(decodeFile(bytes, path5)) };
 }
 function configFolder({ XDG_CONFIG_HOME, HOME }) {
   return (0, import_node_path2.join)(XDG_CONFIG_HOME || (0, import_node_path2.join)(HOME || (0, import_node_os.homedir)(), ".config"), "talos-chatops");
@@ -39384,6 +39632,7 @@ init_mini();
 // src/adapters/github/app-credentials.ts
 var import_node_crypto2 = __toESM(require_node_crypto(), 1);
 var import_promises4 = __toESM(require_promises2(), 1);
+init_decode_text();
 init_errors();
 function parsePrivateKey(text2) {
   try {
@@ -39402,6 +39651,10 @@ function toPem(text2) {
 
 // src/shared/app-needs.ts
 var webhookPath = "/api/github/webhooks";
+
+// src/bot/options/read-options.ts
+init_decode_text();
+init_errors();
 
 // src/bot/options/bot-options.ts
 var logLevels = ["debug", "info", "warn", "error"];
@@ -39471,8 +39724,9 @@ function readPrivateKey(text2, path5, readFile3) {
   if (path5 === void 0) return toProblem("PRIVATE_KEY", "is missing");
   try {
     return parseKey(readFile3(path5), "PRIVATE_KEY_PATH");
-  } catch {
-    return toProblem("PRIVATE_KEY_PATH", "points to a file that cannot be read");
+  } catch (error) {
+    const reason = error instanceof UserError ? notText : "cannot be read";
+    return toProblem("PRIVATE_KEY_PATH", `points to a file that ${reason}`);
   }
 }
 function parseKey(text2, name2) {
@@ -39574,12 +39828,22 @@ init_github_error();
 init_errors();
 init_memoize();
 init_github_error();
+init_track_quotas();
 var reservedFromComments = 0.1;
 async function hasCallsToSpare(github, options2, reservedShare = 0.5) {
-  const { rest, request: request3 } = await openApi(github, options2);
+  const { rest, repo, request: request3 } = await openApi(github, options2);
   const response = await awaitApi(rest.rateLimit.get({ request: request3 }).catch(ignoreStatus(404)), "read the rate limit");
-  const { core, graphql: graphql3 } = response?.data.resources ?? {};
-  return [core, graphql3].every((quota) => quota === void 0 || quota.remaining > quota.limit * reservedShare);
+  if (response === void 0) return true;
+  const isAboveReserve = (quota) => quota === void 0 || quota.remaining > quota.limit * reservedShare;
+  const { core, graphql: graphql3 } = response.data.resources ?? {};
+  if (![core, graphql3].every(isAboveReserve)) return false;
+  const quotas = quotasOf(await github.octokit());
+  const fromHeaders = (resource) => {
+    const quota = quotas.get(resource);
+    return quota && quota.reset * 1e3 > Date.now() ? quota : void 0;
+  };
+  if (fromHeaders("core") === void 0) await awaitApi(rest.repos.get(repo), "read the rate limit");
+  return ["core", "graphql"].map(fromHeaders).every(isAboveReserve);
 }
 function callsReserved() {
   const reason = "half of the hourly API rate limit is used up, and the rest is reserved for known collaborators";
@@ -40225,6 +40489,7 @@ function tooManyFolders() {
 }
 
 // src/adapters/github/read-blobs.ts
+init_decode_text();
 init_errors();
 init_memoize();
 
@@ -40277,8 +40542,8 @@ function rankAround(file, { others, fillsUp }) {
   ).map(({ entry }) => entry);
 }
 function countSharedFolders(path5, folder) {
-  const names2 = folder.split("/");
-  return path5.split("/").findIndex((name2, index) => name2 !== names2[index]);
+  const names3 = folder.split("/");
+  return path5.split("/").findIndex((name2, index) => name2 !== names3[index]);
 }
 
 // src/adapters/github/read-blobs.ts
@@ -40291,6 +40556,7 @@ function blobId(text2) {
 }
 
 // src/adapters/github/query-repository.ts
+init_decode_text();
 init_github_error();
 async function queryRepository(github, fields, options2) {
   try {
@@ -40309,7 +40575,8 @@ async function sendQuery(github, fields, options2) {
 }
 function exactText(blob, id2 = blob?.oid) {
   const text2 = blob?.text;
-  return typeof text2 === "string" && blobId(text2) === id2 ? text2.replace(/^\uFEFF/, "") : void 0;
+  const decoded = typeof text2 === "string" && blobId(text2) === id2 ? decodeText(Buffer.from(text2)) : void 0;
+  return decoded && withoutLoneCr(decoded);
 }
 
 // src/adapters/github/read-blobs.ts
@@ -40370,15 +40637,7 @@ async function readThroughRest(github, { path: path5, sha }, options2) {
   const { rest, repo } = await openApi(github, options2);
   const call = limitSingleRead(github, () => rest.git.getBlob({ ...repo, file_sha: sha }), options2);
   const { data } = await awaitApi(call, `read ${path5}`, "contents: read");
-  try {
-    return new TextDecoder("utf-8", { fatal: true }).decode(Buffer.from(data.content, "base64"));
-  } catch (cause) {
-    throw new UserError(`Cannot read ${path5}: it is not UTF-8 text`, {
-      code: "config_invalid",
-      location: { file: path5 },
-      cause
-    });
-  }
+  return decodeFile(Buffer.from(data.content, "base64"), path5, "config_invalid");
 }
 
 // src/adapters/github/repository-files.ts
@@ -40466,11 +40725,11 @@ function withNeighbors(clusters) {
 }
 function configPaths({ config: config4, nodes: nodes2 }) {
   const patches2 = listPatches({ config: config4, nodes: nodes2 });
-  const patterns = [config4.base, config4.schematic ?? [], ...patches2.map(({ path: path5 }) => path5)].flat();
-  const paths2 = patterns.flatMap(
+  const patterns2 = [config4.base, config4.schematic ?? [], ...patches2.map(({ path: path5 }) => path5)].flat();
+  const paths2 = patterns2.flatMap(
     (pattern) => nodes2.map(({ name: name2, fileName = name2 }) => pattern.replaceAll("{node}", fileName))
   );
-  return [.../* @__PURE__ */ new Set([...patterns, ...paths2])];
+  return [.../* @__PURE__ */ new Set([...patterns2, ...paths2])];
 }
 
 // src/desired/cluster/operation-settings.ts
@@ -40561,16 +40820,16 @@ function emptyGroupError(clusterName, nodes2, group) {
   });
 }
 function unknownNodeError(clusterName, nodes2, selector2) {
-  const names2 = nodes2.map((node3) => node3.name);
+  const names3 = nodes2.map((node3) => node3.name);
   const present = groups2.filter((group) => nodes2.some(matcher(group)));
-  const nearest = nearestName(selector2, [...names2, ...present]);
+  const nearest = nearestName(selector2, [...names3, ...present]);
   return new UserError(`Cannot find a node ${JSON.stringify(selector2)} in cluster ${clusterName}`, {
     code: "node_unknown",
-    hint: nearest === void 0 ? `The cluster has ${listSome(names2)}.` : `Did you mean ${nearest}?`
+    hint: nearest === void 0 ? `The cluster has ${listSome(names3)}.` : `Did you mean ${nearest}?`
   });
 }
-function listSome(names2) {
-  return shortList(names2, 10);
+function listSome(names3) {
+  return shortList(names3, 10);
 }
 function matchGlob(glob, name2) {
   let globIndex = 0;
@@ -40759,10 +41018,11 @@ init_nearest_name();
 init_settings_schema();
 function settingsProblem(source, issues) {
   const rank = ({ code }) => code === "unrecognized_keys" ? 0 : 1;
-  const problems = [...issues].sort((a, b) => rank(a) - rank(b)).flatMap((issue2) => describe3(source, issue2));
-  const [first, ...others] = problems;
-  if (first === void 0) throw new Error("a refused settings file must have an issue");
-  const more = others.length === 0 ? "" : ` (and ${others.length} more)`;
+  const [issue2] = issues.toSorted((a, b) => rank(a) - rank(b));
+  if (issue2 === void 0) throw new Error("a refused settings file must have an issue");
+  const first = describe4(source, issue2);
+  const count = issues.reduce((sum, one) => sum + (one.code === "unrecognized_keys" ? one.keys.length : 1), 0);
+  const more = count === 1 ? "" : ` (and ${count - 1} more)`;
   return settingsError(source, { ...first, message: `${first.message}${more}` });
 }
 function settingsError(source, problem) {
@@ -40773,18 +41033,18 @@ function settingsError(source, problem) {
     hint: problem.hint
   });
 }
-function describe3(source, issue2) {
+function describe4(source, issue2) {
   switch (issue2.code) {
     case "unrecognized_keys":
-      return issue2.keys.map((key) => unknownKey([...issue2.path, key]));
+      return unknownKey([...issue2.path, ...issue2.keys.slice(0, 1)]);
     case "invalid_key":
-      return [{ path: issue2.path, message: messageOf2(issue2.issues[0]) ?? "isn't a valid name", atKey: true }];
+      return { path: issue2.path, message: messageOf2(issue2.issues[0]) ?? "isn't a valid name", atKey: true };
     case "invalid_type":
-      return [wrongType(source, issue2)];
+      return wrongType(source, issue2);
     case "invalid_value":
-      return [wrongChoice(source, issue2)];
+      return wrongChoice(source, issue2);
     default:
-      return [{ path: issue2.path, message: messageOf2(issue2) ?? "is not valid" }];
+      return { path: issue2.path, message: messageOf2(issue2) ?? "is not valid" };
   }
 }
 function wrongChoice(source, { path: path5, values }) {
@@ -41040,6 +41300,7 @@ function reachedRules(rules) {
 init_browser();
 init_mini();
 init_errors();
+init_find_invisible();
 init_settings_schema();
 var maxCharacters = 256 * 1024;
 var maxAliases = 100;
@@ -41050,18 +41311,40 @@ function parseSettingsYaml(path5, text2) {
   const lines = new LineCounter();
   let document;
   try {
-    document = parseDocument(text2, { lineCounter: lines, version: "1.2", merge: true, prettyErrors: false });
+    document = parseDocument(text2, {
+      lineCounter: lines,
+      version: "1.2",
+      merge: true,
+      prettyErrors: false,
+      uniqueKeys: false
+    });
   } catch (error) {
     if (error instanceof RangeError) throw unreadableError(path5, "its values are nested too deeply");
     throw error;
   }
-  const [problem] = document.errors;
+  const problem = findInvisible(text2) ?? findSyntaxError(document) ?? findRepeatedKey(document);
   if (problem !== void 0) {
-    const { line, col } = lines.linePos(problem.pos[0]);
-    throw unreadableError(path5, firstLine(problem.message), { line, column: col });
+    const { line, col } = lines.linePos(problem.offset);
+    throw unreadableError(path5, problem.reason, { line, column: col }, problem.hint);
   }
   clearPlaceholders(document);
   return { path: path5, document, lines };
+}
+function findSyntaxError({ errors: [error] }) {
+  return error && { reason: firstLine(error.message), offset: error.pos[0] };
+}
+function findRepeatedKey(document) {
+  let problem;
+  visit(document, {
+    Map(_, { items }) {
+      const seen = /* @__PURE__ */ new Set();
+      for (const key of items.map((item) => item.key).filter(isScalar)) {
+        if (seen.has(key.value)) problem ??= { reason: "a map's keys must be unique", offset: key.range?.[0] ?? 0 };
+        seen.add(key.value);
+      }
+    }
+  });
+  return problem;
 }
 function clearPlaceholders(document) {
   visit(document, {
@@ -41086,14 +41369,35 @@ function toData(source) {
     throw error;
   }
 }
-function unreadableError(path5, reason, place = {}) {
+function unreadableError(path5, reason, place = {}, hint) {
   return new UserError(`Cannot read ${path5}: ${reason}`, {
     code: "settings_invalid",
-    location: { file: path5, ...place }
+    location: { file: path5, ...place },
+    hint
   });
 }
 function firstLine(message) {
   return message.split("\n", 1)[0] ?? message;
+}
+
+// src/desired/settings/read-settings-text.ts
+var import_node_path5 = __toESM(require_node_path(), 1);
+init_errors();
+async function readSettingsText(files, path5, { signal }) {
+  const text2 = await files.read(path5, { signal });
+  if (text2 !== void 0) return text2;
+  const folder = import_node_path5.posix.dirname(path5);
+  const neighbors = await files.list(folder === "." ? "" : folder, { signal });
+  const similar = neighbors.find((other) => other !== path5 && simplify(other) === simplify(path5));
+  if (similar === void 0) return void 0;
+  throw new UserError(`Cannot find the settings: there is no ${path5}, only ${similar}`, {
+    code: "settings_missing",
+    hint: `Rename ${similar} to ${path5}.`,
+    location: { file: similar }
+  });
+}
+function simplify(path5) {
+  return path5.toLowerCase().replaceAll("_", "-").replace(/(\.(ya?ml|txt)){1,2}$/, "");
 }
 
 // src/desired/settings/to-checks.ts
@@ -41185,7 +41489,7 @@ function toLayer(patch, source) {
 // src/desired/settings/read-settings.ts
 async function readSettings(files, options2 = {}) {
   const path5 = options2.path ?? defaultSettingsPath;
-  const text2 = await files.read(path5, options2);
+  const text2 = await readSettingsText(files, path5, options2);
   if (text2 === void 0) {
     throw new UserError(`Cannot find the settings: there is no ${path5}`, {
       code: "settings_missing",
@@ -41281,8 +41585,8 @@ function listNodes(raw, source) {
 async function findNodes(source, cluster3, config4, files, options2) {
   if (config4.versions && config4.todo?.length) return [];
   const place = ["clusters", cluster3, "config", "patches"];
-  const patterns = config4.patches.map((patch) => patch.path).filter((path5) => path5.includes("{node}"));
-  if (patterns.length === 0 && !layoutOf(config4).hasNodeList) {
+  const patterns2 = config4.patches.map((patch) => patch.path).filter((path5) => path5.includes("{node}"));
+  if (patterns2.length === 0 && !layoutOf(config4).hasNodeList) {
     throw settingsError(source, {
       path: ["clusters", cluster3],
       message: "has no nodes",
@@ -41298,7 +41602,7 @@ async function findNodes(source, cluster3, config4, files, options2) {
     throw settingsError(source, { path: place, message, hint: "Remove one of the files, or list the nodes." });
   }
   if (nodes2.length === 0) {
-    const message = `finds no node: no file matches ${patterns.join(" or ")}`;
+    const message = `finds no node: no file matches ${patterns2.join(" or ")}`;
     throw settingsError(source, { path: place, message, hint: movedFileHint });
   }
   return nodes2;
@@ -41714,8 +42018,8 @@ function guessCommand(word2, commands) {
   );
   const safe = candidates.filter(({ impact }) => impact < impacts.data);
   const leastImpact = Math.min(...safe.map(({ impact }) => impact));
-  const names2 = safe.filter(({ impact }) => impact === leastImpact).map(({ name: name2 }) => name2);
-  return nearestName(typed, names2) ?? names2.find((name2) => spellsSubcommand(typed, name2));
+  const names3 = safe.filter(({ impact }) => impact === leastImpact).map(({ name: name2 }) => name2);
+  return nearestName(typed, names3) ?? names3.find((name2) => spellsSubcommand(typed, name2));
 }
 function isTypoOf(typed, name2) {
   const [firstWord = name2] = name2.split(" ");
@@ -41783,9 +42087,9 @@ function takeFlag(word2, rest, specs) {
   });
 }
 function unknownFlag(typed, span, specs) {
-  const names2 = specs.map(({ name: name2 }) => name2);
-  const nearest = nearestName(typed, names2);
-  const advice = nearest ? { nearest: `--${nearest}` } : { hint: `Use one of --${names2.join(", --")}.` };
+  const names3 = specs.map(({ name: name2 }) => name2);
+  const nearest = nearestName(typed, names3);
+  const advice = nearest ? { nearest: `--${nearest}` } : { hint: `Use one of --${names3.join(", --")}.` };
   return new ParseError("flag_unknown", "Unknown flag for this command", span, advice);
 }
 var writeFlags = {
@@ -41861,12 +42165,12 @@ function readQuoted(line, start, closingQuotes) {
 }
 
 // src/chatops/terminal-commands.ts
-var names = [
+var names2 = [
   ...["setup", "uninstall", "migrate", "init", "renew", "doctor"],
   ...["validate", "redact", "completion"]
 ];
 function adviseOnTerminal(name2) {
-  if (!names.includes(name2)) return void 0;
+  if (!names2.includes(name2)) return void 0;
   return { message: `${name2} runs only in a terminal`, hint: `Run in a terminal: talos-chatops ${name2}` };
 }
 
@@ -41969,9 +42273,9 @@ function justRecipeError(first, second, hint) {
 function unknownCommandError(first, second) {
   const group = commandTable.filter(({ name: name2 }) => name2.startsWith(`${first.text} `));
   if (group.length > 0) {
-    const names2 = group.map(({ name: name2 }) => name2);
-    const nearest2 = second ? guessCommand(`${first.text} ${second.text}`, group) : names2[0];
-    return new ParseError("command_unknown", `Use ${names2.join(" or ")}`, spanOf(first, second), { nearest: nearest2 });
+    const names3 = group.map(({ name: name2 }) => name2);
+    const nearest2 = second ? guessCommand(`${first.text} ${second.text}`, group) : names3[0];
+    return new ParseError("command_unknown", `Use ${names3.join(" or ")}`, spanOf(first, second), { nearest: nearest2 });
   }
   const terminal = adviseOnTerminal(first.text);
   if (terminal !== void 0) return new ParseError("command_unknown", terminal.message, first, terminal);
@@ -44091,39 +44395,9 @@ init_memoize();
 // src/talos/tree/parse-yaml.ts
 init_browser();
 init_errors();
+init_find_invisible();
 init_parse_documents();
-
-// src/talos/tree/yaml-problem.ts
-var texts2 = {
-  ALIAS_PROPS: "an alias cannot have an anchor or tag",
-  BAD_ALIAS: "an alias is invalid",
-  BAD_COLLECTION_TYPE: "a tag does not fit its value",
-  BAD_DIRECTIVE: "a % directive is invalid",
-  BAD_DQ_ESCAPE: "a double-quoted string has an invalid escape",
-  BAD_INDENT: "the indentation is wrong, or a bracket is not closed",
-  BAD_PROP_ORDER: "an anchor or tag is in the wrong place",
-  BAD_SCALAR_START: "a value starts with a reserved character: quote it",
-  BLOCK_AS_IMPLICIT_KEY: "a value contains a second colon: quote it, or indent what follows",
-  BLOCK_IN_FLOW: "a block is inside brackets",
-  DUPLICATE_KEY: "a key occurs twice in one map",
-  IMPOSSIBLE: "the YAML is malformed",
-  KEY_OVER_1024_CHARS: "a key is longer than 1024 characters",
-  MISSING_CHAR: "a character is missing: a quote, a comma, a colon or a space",
-  MULTILINE_IMPLICIT_KEY: "a key runs over several lines, perhaps a missing colon or quote",
-  MULTIPLE_ANCHORS: "a value has two anchors",
-  MULTIPLE_DOCS: "the documents are not separated by ---",
-  MULTIPLE_TAGS: "a value has two tags",
-  NON_STRING_KEY: "a key must be a plain value",
-  RESOURCE_EXHAUSTION: "it is too large, or values are nested too deeply",
-  TAB_AS_INDENT: "a tab is used as indentation: use spaces",
-  TAG_RESOLVE_FAILED: "a tag does not fit its value",
-  UNEXPECTED_TOKEN: "the YAML is invalid: check the indentation and quotes"
-};
-function describeYamlProblem(code) {
-  return texts2[code];
-}
-
-// src/talos/tree/parse-yaml.ts
+init_yaml_problem();
 var YamlContentError = class extends UserError {
 };
 var maxBytes = 4 * 1024 * 1024;
@@ -44134,6 +44408,7 @@ function parseYaml(text2, options2) {
   refuseLarge(text2, options2);
   const { documents, lineCounter } = parseDocuments(text2);
   const reader = new Reader(text2, options2, lineCounter);
+  if (options2.isSource) reader.refuseInvisible();
   return documents.flatMap((document) => reader.read(document));
 }
 function refuseLarge(text2, options2) {
@@ -44163,6 +44438,10 @@ var Reader = class {
     this.text = text2;
     this.options = options2;
     this.lineCounter = lineCounter;
+  }
+  refuseInvisible() {
+    const found = findInvisible(this.text);
+    if (found !== void 0) throw this.invalid(found.reason, found.offset, YamlContentError, found.hint);
   }
   read(document) {
     const problem = document.errors[0] ?? document.warnings[0];
@@ -44213,7 +44492,7 @@ var Reader = class {
     for (const { key, value } of map3.items) {
       if (key === null || !isScalar(key)) throw this.invalid("a key must be a plain value", (key ?? map3).range[0]);
       let name2 = scalarText(key);
-      if (name2 === "<<" && key.type === "PLAIN") {
+      if (name2 === "<<" && key.type === "PLAIN" && !this.options.keepsMergeKeys) {
         this.mergeInto(entries2, mergedKeys, value, depth, key.range[0]);
         continue;
       }
@@ -44263,16 +44542,17 @@ var Reader = class {
     const { line } = this.lineCounter.linePos(offset);
     return origins === void 0 ? { file, line } : origins[line - 1];
   }
-  invalid(reason, offset, ErrorClass = UserError) {
+  invalid(reason, offset, ErrorClass = UserError, hint) {
     const { line, col } = this.lineCounter.linePos(offset);
     const origin = this.options.origins?.[line - 1];
     const location = origin ?? { file: this.options.file, line, column: col };
     const source = this.text.slice(this.lineCounter.lineStarts[line - 1], this.lineCounter.lineStarts[line]);
     const where = this.options.origins === void 0 ? `line ${line}, column ${col}` : `line ${line} of the rendered text`;
+    const referenceHint = /\{\{ *op:\/\//.test(source) ? "Put quotes around the value that contains {{ op://\u2026 }}." : void 0;
     return new ErrorClass(`Cannot read ${this.options.file}: ${reason} (${where})`, {
       code: "config_invalid",
       location,
-      hint: /\{\{ *op:\/\//.test(source) ? "Put quotes around the value that contains {{ op://\u2026 }}." : void 0
+      hint: hint ?? referenceHint
     });
   }
 };
@@ -44631,8 +44911,8 @@ function valueKey(text2, { path: path5 }) {
 // src/diff/redaction/create-name-finder.ts
 var word = /[a-z0-9]+/g;
 var toAsciiLowerCase = (text2) => text2.replace(/[A-Z]+/g, (letters) => letters.toLowerCase());
-function createNameFinder(names2) {
-  const longestFirst = [...names2].map(toAsciiLowerCase).toSorted((a, b) => b.length - a.length);
+function createNameFinder(names3) {
+  const longestFirst = [...names3].map(toAsciiLowerCase).toSorted((a, b) => b.length - a.length);
   const byFirstWord = Map.groupBy(longestFirst, (name2) => name2.match(word)?.[0]);
   if (byFirstWord.size === 0) return () => [];
   return (text2) => {
@@ -44861,8 +45141,8 @@ var namedFormats = [
   // name=value, "name": "value", ?name=value
   new RegExp(String.raw`(?:${secretNames})["']?(?:\s*=\s*|"\s*:\s*)["']?(${notUrlOrKeyword}[^\s"'&,;<>]{4,})`, "dgi")
 ];
-function findFormats(text2, patterns) {
-  return patterns.filter((format) => text2.search(format) >= 0).flatMap(
+function findFormats(text2, patterns2) {
+  return patterns2.filter((format) => text2.search(format) >= 0).flatMap(
     (format) => [...text2.matchAll(format)].flatMap((match) => {
       const range = match.indices?.[1];
       return range === void 0 ? [] : [{ start: range[0], end: range[1], kind: "secret" }];
@@ -45125,8 +45405,8 @@ var KnownSecrets = class {
     this.addEvenIfCommon(value, kind);
   }
   /** Redacts names. Our own messages may have a plain word by chance, so such a name is only hidden in live text. */
-  addNames(names2) {
-    for (const name2 of names2) {
+  addNames(names3) {
+    for (const name2 of names3) {
       this.names.add(name2);
       const isWord = /^[a-z]{0,11}$/i.test(name2);
       for (const form of [name2, name2.toLowerCase()]) this.addSecret(form, "secret", { isWord });
@@ -45996,7 +46276,7 @@ function createRedactor({ hidesLiveOnlyText = false, onVisible } = {}) {
     learn: (config4) => learnConfig(config4, secrets2),
     learnProposed: (config4) => learnProposed(config4, secrets2),
     learnValue: (value) => secrets2.addSecret(value, "secret"),
-    learnNames: (names2) => secrets2.addNames(names2),
+    learnNames: (names3) => secrets2.addNames(names3),
     secretHostnames: secrets2.hostnames,
     allow: (token2) => secrets2.addPublic(token2),
     text: text2,
@@ -46061,9 +46341,9 @@ function checkSelector(placed, command2, clusters) {
     };
   }
   if (candidates.some((cluster3) => hasNodes(cluster3, [selector2]))) return void 0;
-  const names2 = candidates.flatMap(({ nodes: nodes2 }) => nodes2);
+  const names3 = candidates.flatMap(({ nodes: nodes2 }) => nodes2);
   const start = slash + 1;
-  const suggestion = command2.name === "join" ? { hint: newNodeHint } : suggest(selector2.slice(start), names2, ["all", "controlplane", "workers"]);
+  const suggestion = command2.name === "join" ? { hint: newNodeHint } : suggest(selector2.slice(start), names3, ["all", "controlplane", "workers"]);
   const at2 = { offset: offset + start, length: length - start };
   return { code: "node_unknown", message: "Unknown node", ...at2, ...suggestion };
 }
@@ -46071,8 +46351,8 @@ var newNodeHint = "Commit the node's file first. If your settings list their nod
 function suggest(text2, known, groups4 = []) {
   const nearest = nearestName(text2, [...known.map(({ name: name2 }) => name2), ...groups4]);
   if (nearest !== void 0) return { nearest };
-  const names2 = known.map(({ name: name2 }) => name2);
-  return { hint: `There are ${shortList(names2, 10)}.` };
+  const names3 = known.map(({ name: name2 }) => name2);
+  return { hint: `There are ${shortList(names3, 10)}.` };
 }
 
 // src/report/answers/render-answers.ts
@@ -46522,6 +46802,13 @@ var imageCodes = {
       }
     ]
   },
+  talos_unsupported: {
+    isSurprise: false,
+    areas: [],
+    severity: "error",
+    when: "the command would change a node that runs a Talos version before 1.9, or would install such a version",
+    fix: "[Upgrade the node with talosctl](../status.md#supported-versions), or choose a newer version."
+  },
   image_missing: {
     isSurprise: false,
     areas: [],
@@ -46577,6 +46864,13 @@ var imageCodes = {
     areas: [],
     severity: "warning",
     when: "the config is applied, but a change [needs more](../guides/sync.md#when-a-change-takes-effect) to take effect",
+    fix: "Follow the hint."
+  },
+  change_still_inactive: {
+    isSurprise: false,
+    areas: [],
+    severity: "warning",
+    when: "an earlier operation has applied a change that [isn't active yet](../guides/sync.md#when-a-change-takes-effect)",
     fix: "Follow the hint."
   },
   version_kept: {
@@ -47500,8 +47794,8 @@ var commentLimits = { maxUnits: 6e4, maxBytes: 24e4, maxParts: 4 };
 var omissionStart = "> [!IMPORTANT]\n> Too long to show here.";
 function omissionNotice(omitted, fullText) {
   if (omitted.length === 0) return "";
-  const names2 = [...new Set(omitted.map((piece) => piece.name))].map(escapeMarkdown);
-  return `${omissionStart} See ${fullText} for ${shortList(names2, 10, "; ")}.
+  const names3 = [...new Set(omitted.map((piece) => piece.name))].map(escapeMarkdown);
+  return `${omissionStart} See ${fullText} for ${shortList(names3, 10, "; ")}.
 
 `;
 }
@@ -47608,7 +47902,7 @@ function commandsText({ rights, ...person2 }) {
     "workers only": rights.workers
   };
   const rows = Object.entries(scopes).flatMap(
-    ([scope, names2]) => names2.length === 0 ? [] : [[scope, names2.map(codeSpan).join(", ")]]
+    ([scope, names3]) => names3.length === 0 ? [] : [[scope, names3.map(codeSpan).join(", ")]]
   );
   if (rows.length === 0) return `${personText(person2)} can't run any commands in cluster ${codeSpan(person2.cluster)}.`;
   const approvals2 = rights.approvals.map(({ risk, approval }) => `${risks2[risk]}: ${approvalText(approval)}`);
@@ -48827,7 +49121,7 @@ function reportFailure(error, { log, metrics, signal }) {
 var import_pino3 = __toESM(require_pino(), 1);
 
 // node_modules/probot/lib/context.js
-var import_node_path5 = __toESM(require_node_path(), 1);
+var import_node_path6 = __toESM(require_node_path(), 1);
 var import_deepmerge = __toESM(require_cjs(), 1);
 var kOctokitRequestHookAdded = /* @__PURE__ */ Symbol("octokit request hook added");
 var Context = class {
@@ -48975,7 +49269,7 @@ var Context = class {
    */
   async config(fileName, defaultConfig, deepMergeOptions) {
     const params = this.repo({
-      path: import_node_path5.default.posix.join(".github", fileName),
+      path: import_node_path6.default.posix.join(".github", fileName),
       defaults(configs) {
         const result = import_deepmerge.default.all([defaultConfig || {}, ...configs], deepMergeOptions);
         return result;
@@ -49881,7 +50175,7 @@ var import_node_stream = __toESM(require_node_stream(), 1);
 var import_node_child_process = __toESM(require_node_child_process(), 1);
 var import_node_module = __toESM(require_node_module(), 1);
 var import_node_os2 = __toESM(require_node_os(), 1);
-var import_node_path6 = __toESM(require_node_path(), 1);
+var import_node_path7 = __toESM(require_node_path(), 1);
 var import_node_url = __toESM(require_node_url(), 1);
 function wrapExec(exec3) {
   return (cmd, options2) => new Promise((resolve2, reject) => {
@@ -50062,7 +50356,7 @@ async function installPackage(packages, opts) {
     );
   }
   const tempPath = getTempPath(tempPathResult);
-  const nodeModulesPath = (0, import_node_path6.resolve)(tempPath, "..");
+  const nodeModulesPath = (0, import_node_path7.resolve)(tempPath, "..");
   if (!nodeModulesPath.endsWith("node_modules")) {
     throw new Error(
       `Found NPX temporary path of '${tempPath}' but expected to be able to find a node_modules directory by looking in '..'.`
@@ -52252,20 +52546,20 @@ var import_node_querystring2 = __toESM(require_node_querystring(), 1);
 
 // node_modules/probot/lib/manifest-creation.js
 var import_node_fs4 = __toESM(require_node_fs(), 1);
-var import_node_path10 = __toESM(require_node_path(), 1);
+var import_node_path11 = __toESM(require_node_path(), 1);
 init_browser();
 
 // node_modules/probot/lib/helpers/load-package-json.js
 var import_node_fs = __toESM(require_node_fs(), 1);
-var import_node_path7 = __toESM(require_node_path(), 1);
+var import_node_path8 = __toESM(require_node_path(), 1);
 
 // node_modules/probot/lib/helpers/update-env.js
 var import_node_fs3 = __toESM(require_node_fs(), 1);
-var import_node_path9 = __toESM(require_node_path(), 1);
+var import_node_path10 = __toESM(require_node_path(), 1);
 
 // node_modules/probot/lib/helpers/load-env.js
 var import_node_fs2 = __toESM(require_node_fs(), 1);
-var import_node_path8 = __toESM(require_node_path(), 1);
+var import_node_path9 = __toESM(require_node_path(), 1);
 var import_node_util3 = __toESM(require_node_util(), 1);
 
 // node_modules/probot/lib/helpers/get-payload.js
@@ -52276,7 +52570,7 @@ var decode4 = textDecoder2.decode.bind(textDecoder2);
 var import_node_util4 = __toESM(require_node_util(), 1);
 
 // node_modules/probot/lib/apps/default.js
-var import_node_path11 = __toESM(require_node_path(), 1);
+var import_node_path12 = __toESM(require_node_path(), 1);
 
 // node_modules/probot/lib/helpers/resolve-app-function.js
 var import_node_url2 = __toESM(require_node_url(), 1);
@@ -52285,7 +52579,9 @@ var import_node_url2 = __toESM(require_node_url(), 1);
 init_create_client();
 init_describe_request();
 init_github_error();
+init_track_quotas();
 init_errors();
+init_memoize();
 
 // src/bot/github/create-throttle.ts
 init_limit_writes();
@@ -52315,7 +52611,14 @@ function routeOf(options2) {
 async function createProbot2(options2, clientOptions) {
   const { log, metrics, secondMs } = clientOptions;
   const throttle = createThrottle({ log, secondMs });
-  const Octokit3 = ProbotOctokit.defaults((probotDefaults) => ({
+  const quotas = /* @__PURE__ */ new Map();
+  const TrackedOctokit = ProbotOctokit.plugin((client, { auth: auth8 }) => {
+    trackQuotas(
+      client,
+      once2(quotas, throttleId({ auth: auth8 }), () => /* @__PURE__ */ new Map())
+    );
+  });
+  const Octokit3 = TrackedOctokit.defaults((probotDefaults) => ({
     ...probotDefaults,
     userAgent: `talos-chatops-bot/${package_default.version}`,
     throttle: { ...throttle, id: throttleId(probotDefaults) },
@@ -52836,7 +53139,10 @@ async function main() {
 `);
   if (argument?.startsWith("-") || rest.length > 0) return end(exit.misused, process.stderr, unknownArgument);
   try {
-    const read = readOptions(await findVariables(process.env, argument), (path5) => (0, import_node_fs5.readFileSync)(path5, "utf8"));
+    const read = readOptions(
+      await findVariables(process.env, argument),
+      (path5) => decodeFile((0, import_node_fs5.readFileSync)(path5), path5)
+    );
     if (read.kind === "problems") return end(exit.misused, process.stderr, formatProblems(read.problems));
     await run2(read.options);
   } catch (error) {
