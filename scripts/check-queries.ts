@@ -39,7 +39,7 @@ const senders: readonly Sender[] = [
 ];
 
 // These files only pass on the queries of others, or describe their errors.
-const exclude = ["connect-github", "connect-toolkit", "describe-request"].map(
+const exclude = ["connect-github", "connect-toolkit", "describe-request", "require-api-response"].map(
   (name) => `src/adapters/github/${name}.ts`,
 );
 const files = globSync("src/**/*.ts", { exclude });
