@@ -1,13 +1,11 @@
 /** Reads the revisions and the working tree of a local repository by running `git`. */
 
 import { execFile } from "node:child_process";
-import { realpath } from "node:fs/promises";
-import { join, posix, relative, sep } from "node:path";
+import { posix } from "node:path";
 import { promisify } from "node:util";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
 import { systemErrorCode, UserError } from "../../shared/errors.ts";
 import { type GitEntryKind, gitEntryKind } from "../../shared/git-entry-kind.ts";
-import { once } from "../../shared/memoize.ts";
 import { findCheckout, gitCommand } from "./git-command.ts";
 import { readBlob } from "./read-blob.ts";
 
@@ -102,47 +100,6 @@ export async function openMergeBase(folder: string, revision: string): Promise<R
 
   const common = await runGit(folder, ["merge-base", "HEAD", tip.revision]);
   return common === undefined ? tip : openGitRevision(folder, common.trim());
-}
-
-/**
- * Hides the files that Git ignores from a working tree, because ignored files can hold decrypted secrets.
- * Like a commit, the result doesn't change: each file and each folder is only read once.
- */
-export async function withoutIgnored(folder: string, files: RepositoryFiles): Promise<RepositoryFiles> {
-  const listed = await runGit(folder, ["ls-files", "-z", "--cached", "--others", "--exclude-standard"]);
-  if (listed === undefined) throw cannotList("the files of the working tree");
-
-  const paths = new Set(listed.split("\0"));
-  // Git lists a link or a submodule, but not the files below it.
-  const isListedOrBelowListed = (path: string): boolean =>
-    paths.has(path) || (path.lastIndexOf("/") > 0 && isListedOrBelowListed(posix.dirname(path)));
-  const root = await realpath(folder);
-
-  const readListed = async (path: string) => {
-    const text = isListedOrBelowListed(posix.normalize(path)) ? await files.read(path) : undefined;
-    if (text === undefined) return undefined;
-
-    // A tracked link can point to an ignored file, or to its folder.
-    const target = relative(root, await realpath(join(folder, path)));
-    return isListedOrBelowListed(target.split(sep).join("/")) ? text : undefined;
-  };
-  const listListed = async (directory: string, links: boolean) =>
-    (await files.list(directory, { links })).filter((path) => isListedOrBelowListed(path.replace(/\/$/, "")));
-
-  // Callers share the results, so one caller's signal must not cancel them.
-  const texts = new Map<string, Promise<string | undefined>>();
-  const listings = new Map<string, Promise<readonly string[]>>();
-  return {
-    revision: files.revision,
-    async read(path, { signal } = {}) {
-      signal?.throwIfAborted();
-      return once(texts, path, () => readListed(path));
-    },
-    async list(directory, { signal, links = false } = {}) {
-      signal?.throwIfAborted();
-      return once(listings, `${links}:${directory}`, () => listListed(directory, links));
-    },
-  };
 }
 
 /** Captures the mode, ID and path in `100644 blob <id>\t<path>\0`. */

@@ -1,6 +1,6 @@
 import type { Dirent } from "node:fs";
 import { readdir, readFile, realpath, stat } from "node:fs/promises";
-import { isAbsolute, join, relative, resolve, sep } from "node:path";
+import { isAbsolute, join, posix, relative, resolve, sep } from "node:path";
 import type { ListOptions, RepositoryFiles } from "../../desired/cluster/repository-files.ts";
 import { decodeFile } from "../../shared/decode-text.ts";
 import { systemErrorCode, UserError } from "../../shared/errors.ts";
@@ -46,16 +46,22 @@ async function readText(root: string, path: string, signal: AbortSignal | undefi
 }
 
 async function listFiles(root: string, directory: string, { signal, links }: ListOptions): Promise<readonly string[]> {
+  const start = resolveInside(root, directory);
+  const real = await realpath(start).catch(ignoreMissing);
+  if (real === undefined || !isInside(root, real)) return [];
+
+  // Listing doesn't follow links to folders, which could form a loop or leave the root.
   const found: string[] = [];
-  const folders = [resolveInside(root, directory)];
+  const folders = [start];
 
   for (let folder = folders.pop(); folder !== undefined; folder = folders.pop()) {
     signal?.throwIfAborted();
-    for (const entry of await readFolder(root, folder)) {
+    const parents = relative(root, folder).split(sep);
+    for (const entry of await readFolder(folder)) {
       const path = join(folder, entry.name);
       if (entry.isDirectory() && !skippedFolders.has(entry.name)) folders.push(path);
 
-      const name = relative(root, path).split(sep).join("/");
+      const name = posix.join(...parents, entry.name);
       const isFile = entry.isFile() || (entry.isSymbolicLink() && (await isFileInside(root, path)));
       if (isFile) found.push(name);
       else if (links && entry.isSymbolicLink()) found.push(`${name}/`);
@@ -66,10 +72,7 @@ async function listFiles(root: string, directory: string, { signal, links }: Lis
   return found.sort();
 }
 
-/** Lists a folder inside the root. Listing doesn't follow links to folders, which could form a loop. */
-async function readFolder(root: string, folder: string): Promise<readonly Dirent[]> {
-  const real = await realpath(folder).catch(ignoreMissing);
-  if (real === undefined || !isInside(root, real)) return [];
+async function readFolder(folder: string): Promise<readonly Dirent[]> {
   return (await readdir(folder, { withFileTypes: true }).catch(ignoreMissing)) ?? [];
 }
 

@@ -1,6 +1,7 @@
 /** `continue`: shows the plan for the rest of an operation, asks for confirmation and resumes it. */
 
-import { openGitRevision, withoutIgnored } from "../../adapters/workspace/git.ts";
+import { openGitRevision } from "../../adapters/workspace/git.ts";
+import { withoutIgnored } from "../../adapters/workspace/without-ignored.ts";
 import { nameToConfirm, riskOf } from "../../chatops/command-table.ts";
 import { findChangedFiles } from "../../desired/cluster/find-changed-files.ts";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";

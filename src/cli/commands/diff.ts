@@ -1,8 +1,9 @@
 import { stat } from "node:fs/promises";
 import { isAbsolute, resolve } from "node:path";
 import { createDiffLimit, type DiffLimit } from "../../adapters/clock/create-diff-limit.ts";
-import { openMergeBase, withoutIgnored } from "../../adapters/workspace/git.ts";
+import { openMergeBase } from "../../adapters/workspace/git.ts";
 import { openWorkspace } from "../../adapters/workspace/open-workspace.ts";
+import { withoutIgnored } from "../../adapters/workspace/without-ignored.ts";
 import type { Node } from "../../desired/cluster/cluster.ts";
 import { defaultSettingsPath } from "../../desired/cluster/cluster.ts";
 import type { Revisions } from "../../desired/cluster/repository-files.ts";

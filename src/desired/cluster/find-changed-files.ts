@@ -3,7 +3,7 @@ import { UserError } from "../../shared/errors.ts";
 import type { RepositoryFiles } from "./repository-files.ts";
 
 interface ChangeOptions {
-  /** Selects the paths to compare. In a working tree, each selected file has to be read to compute its blob ID. */
+  /** Selects the paths to compare. In a working tree, a selected file may have to be read to compute its blob ID. */
   readonly includes: (path: string) => boolean;
   readonly signal?: AbortSignal;
 }
@@ -22,8 +22,8 @@ export async function findChangedFiles(
 async function idsOf(files: RepositoryFiles, { includes, signal }: ChangeOptions) {
   if (files.ids) return files.ids({ signal });
 
-  const ids = new Map<string, string | symbol>();
-  for (const path of (await files.list("", { signal })).filter(includes)) {
+  const ids = new Map<string, string | symbol>(files.unmodifiedIds);
+  for (const path of (await files.list("", { signal })).filter((listed) => !ids.has(listed) && includes(listed))) {
     try {
       const text = await files.read(path, { signal });
       if (text !== undefined) ids.set(path, blobId(text));

@@ -8,6 +8,8 @@ export interface RepositoryFiles {
   list(directory: string, options?: ListOptions): Promise<readonly string[]>;
   /** Maps each path, including links and submodules, to its Git object ID. Not available for a working tree. */
   ids?(options?: { readonly signal?: AbortSignal }): Promise<ReadonlyMap<string, string>>;
+  /** In a working tree, the object IDs that Git's index knows, so that those files needn't be read to compare them. */
+  readonly unmodifiedIds?: ReadonlyMap<string, string>;
 }
 
 /** The two sides of an offline diff. */

@@ -2,8 +2,9 @@ import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import { openGitRevision, withoutIgnored } from "../../../src/adapters/workspace/git.ts";
+import { openGitRevision } from "../../../src/adapters/workspace/git.ts";
 import { openWorkspace } from "../../../src/adapters/workspace/open-workspace.ts";
+import { withoutIgnored } from "../../../src/adapters/workspace/without-ignored.ts";
 import { findChangedFiles } from "../../../src/desired/cluster/find-changed-files.ts";
 import { blobId } from "../../../src/shared/blob-id.ts";
 import { memoryFiles } from "../../support/memory-files.ts";
@@ -126,6 +127,27 @@ describe("openRevision()", () => {
 });
 
 describe("withoutIgnored()", () => {
+  test("lets findChangedFiles() find every edit without reading the unmodified files", async () => {
+    const names = ["same", "staged", "undone", "assumed", "skipped"];
+    const { folder } = await repository({}, Object.fromEntries(names.map((name) => [name, "old\n"])));
+    const git = (...args: string[]) => execFileSync("git", ["-C", folder, ...args]);
+    git("update-index", "--assume-unchanged", "assumed");
+    git("update-index", "--skip-worktree", "skipped");
+    for (const name of [...names.slice(1), "untracked", "intended"]) writeFileSync(join(folder, name), "edited\n");
+    git("add", "staged", "undone");
+    git("add", "--intent-to-add", "intended");
+    writeFileSync(join(folder, "undone"), "old\n");
+
+    const workspace = await openWorkspace(folder);
+    const read = vi.spyOn(workspace, "read");
+    const [base, head] = await Promise.all([openGitRevision(folder, "main"), withoutIgnored(folder, workspace)]);
+    const changed = await findChangedFiles(base ?? workspace, head, { includes: () => true });
+
+    const removed = ["talos/nodes/m 1.yaml", "talos/ä.yaml"];
+    expect(changed).toEqual(["a.yaml", "assumed", "intended", "skipped", "staged", ...removed, "untracked"]);
+    expect(read.mock.calls.map(([path]) => path)).not.toContain("same");
+  });
+
   test.each([
     { path: "secrets.yaml", text: undefined },
     { path: "to-secrets", text: undefined },
