@@ -5,6 +5,7 @@
  */
 import { closeSync } from "node:fs";
 import { setImmediate } from "node:timers/promises";
+import { setFlagsFromString } from "node:v8";
 import { Worker } from "node:worker_threads";
 import { UserError } from "../../shared/errors.ts";
 
@@ -40,9 +41,12 @@ export function createDiffLimit({ signal, report }: LimitOptions): DiffLimit {
 
       const restoreListeners = removeCancelListeners();
       const stopWatchdog = startWatchdog(nodeCount, report);
+      // Garbage counts against the limit, and V8 would let the heap grow to four times its live size before collecting.
+      setFlagsFromString("--heap-growing-percent=50");
       try {
         return await work();
       } finally {
+        setFlagsFromString("--heap-growing-percent=0");
         stopWatchdog();
         restoreListeners();
       }

@@ -4,7 +4,7 @@ import { groupConsecutive } from "../text/group-consecutive.ts";
 import type { Step } from "./align-children.ts";
 import type { SignedLine } from "./compare-lines.ts";
 import { type DiffLine, diffLines, type Edit, sectionDepthOf } from "./diff-lines.ts";
-import { contextLines, foldText } from "./fold-text.ts";
+import { contextLines } from "./fold-text.ts";
 
 /** Consecutive changed lines of one value, with their context. A multi-line text can have several blocks. */
 export interface DiffBlock {
@@ -39,7 +39,7 @@ export function parentOf({ lines: [{ kind, path }] }: DiffBlock): readonly Step[
 function splitSection(sectionLines: readonly DiffLine[]): readonly Omit<DiffBlock, "index" | "section">[] {
   const isText = sectionLines[0]?.kind === "text";
   const runs = groupConsecutive(
-    isText ? foldText(sectionLines) : sectionLines,
+    sectionLines,
     (previous, next) => previous.edit === next.edit && (next.edit === undefined || previous.path === next.path),
   );
   const contextAt = (index: number) => runs[index]?.filter(({ edit }) => edit === undefined) ?? [];

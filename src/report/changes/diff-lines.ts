@@ -10,6 +10,7 @@ import { encodeYaml } from "../../talos/tree/encode-yaml.ts";
 import { groupConsecutive } from "../text/group-consecutive.ts";
 import { alignChildren, type Step, type ValuePair } from "./align-children.ts";
 import { compareLines, type SignedLine, withSign } from "./compare-lines.ts";
+import { ellipsis, foldText } from "./fold-text.ts";
 import { identifyItem } from "./name-item.ts";
 
 /** The changes that are shown together, and that nodes share either completely or not at all. */
@@ -96,7 +97,7 @@ function asOneEdit(lines: readonly DiffLine[], { changes }: ValuePair): readonly
   return lines.map((line) => (line.sign === " " ? line : { ...line, edit }));
 }
 
-/** Shows an added, removed or replaced value. The unchanged lines of a multi-line text become context. */
+/** Shows an added, removed or replaced value. The unchanged lines of a multi-line text become context, or are folded. */
 function replaceValue(value: ValuePair): readonly DiffLine[] {
   const [live, desired] = [encode([value], "live"), encode([value], "desired")];
   const areScalars = value.live?.kind === "scalar" && value.desired?.kind === "scalar";
@@ -105,10 +106,12 @@ function replaceValue(value: ValuePair): readonly DiffLine[] {
   const lines = isComparable ? compareLines(live, desired) : [...withSign("-", live), ...withSign("+", desired)];
 
   const kind = kindOf(value, lines);
+  const placed = toLines(lines, value, kind);
+  if (kind !== "text") return asOneEdit(placed, value);
+
   // The key of a text isn't one of its lines, unless the key's line changes too.
-  const isKey = (line: DiffLine, index: number) => index === 0 && line.sign === " ";
-  const placed = toLines(lines, value).map((line, index) => (isKey(line, index) ? line : { ...line, kind }));
-  return asOneEdit(placed, value);
+  const key = lines[0]?.sign === " " ? toLines(lines.slice(0, 1), value) : [];
+  return asOneEdit([...key, ...foldText(placed.slice(key.length))], value);
 }
 
 function kindOf(value: ValuePair, lines: readonly SignedLine[]): DiffLine["kind"] {
@@ -120,8 +123,11 @@ function kindOf(value: ValuePair, lines: readonly SignedLine[]): DiffLine["kind"
  * Adds the place of each line. The position of a live line is its number among equal lines, so that it doesn't depend
  * on the length of a node's text. An insertion has no such line, and uses its line number.
  */
-function toLines(lines: readonly SignedLine[], { path }: ValuePair): readonly DiffLine[] {
-  const kind = "value";
+function toLines(
+  lines: readonly SignedLine[],
+  { path }: ValuePair,
+  kind: DiffLine["kind"] = "value",
+): readonly DiffLine[] {
   const occurrences = new Map<string, number>();
   return lines.map(({ sign, text }, index) => {
     if (sign === "+") return { sign, text, path, kind, position: lines[index - 1]?.sign === " " ? index : 0 };
@@ -149,7 +155,8 @@ function encode(siblings: readonly [ValuePair, ...ValuePair[]], side: "live" | "
 }
 
 function indent(lines: readonly DiffLine[], columns: number): readonly DiffLine[] {
-  return lines.map((line) => (line.text === "" ? line : { ...line, text: " ".repeat(columns) + line.text }));
+  const isFlush = ({ text }: DiffLine) => text === "" || text === ellipsis;
+  return lines.map((line) => (isFlush(line) ? line : { ...line, text: " ".repeat(columns) + line.text }));
 }
 
 /** Puts a list item's dash on its first desired line, and on a removed line that this line replaces. */
