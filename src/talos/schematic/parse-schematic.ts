@@ -23,7 +23,8 @@ export interface ParsedSchematic {
 
 const bootloaders = ["none", "dual-boot", "sd-boot", "grub"];
 
-const keys = {
+/** The keys of each map in a schematic. See Image Factory v1.4.0, pkg/schematic/schematic.go. */
+export const schematicKeys = {
   root: ["owner", "overlay", "customization"],
   overlay: ["image", "name", "options"],
   customization: [
@@ -90,16 +91,16 @@ function parseDocuments(text: string, file: string): readonly ConfigNode[] {
 }
 
 function readSchematic(reader: Reader, root: MapNode) {
-  reader.allow(root, "", keys.root);
+  reader.allow(root, "", schematicKeys.root);
   refuseReferences(reader, root);
-  const customization = reader.map(root, "customization", keys.customization);
-  const extensions = reader.map(customization, "systemExtensions", keys.systemExtensions);
-  const secureboot = reader.map(customization, "secureboot", keys.secureboot);
-  const diskImage = reader.map(customization, "diskImage", keys.diskImage);
+  const customization = reader.map(root, "customization", schematicKeys.customization);
+  const extensions = reader.map(customization, "systemExtensions", schematicKeys.systemExtensions);
+  const secureboot = reader.map(customization, "secureboot", schematicKeys.secureboot);
+  const diskImage = reader.map(customization, "diskImage", schematicKeys.diskImage);
 
   return {
     owner: reader.text(root, "owner"),
-    overlay: readOverlay(reader, reader.map(root, "overlay", keys.overlay)),
+    overlay: readOverlay(reader, reader.map(root, "overlay", schematicKeys.overlay)),
     embeddedMachineConfiguration: reader.text(customization, "embeddedMachineConfiguration"),
     extraKernelArgs: readKernelArguments(reader, customization),
     meta: readMeta(reader, customization),
@@ -149,7 +150,7 @@ function readKernelArguments(reader: Reader, customization: MapNode): readonly s
 function readMeta(reader: Reader, customization: MapNode) {
   return reader.list(customization, "meta").map((item) => {
     if (item.kind !== "map") throw reader.invalid("an entry of meta must be a map with key and value", item);
-    reader.allow(item, "meta", keys.meta);
+    reader.allow(item, "meta", schematicKeys.meta);
     return { key: reader.integer(item, "key", 255), value: reader.text(item, "value") };
   });
 }

@@ -6,6 +6,7 @@
 
 import { type Field, list, object } from "../../../talos/fields/field.ts";
 import { childField, findField } from "../../../talos/fields/find-field.ts";
+import { schematicKeys } from "../../../talos/schematic/parse-schematic.ts";
 import { type ConfigNode, isNull, mapChildren } from "../../../talos/tree/config-node.ts";
 import { type Remarks, refusal, startPositionOf } from "../../config/remarks.ts";
 
@@ -16,10 +17,26 @@ const configField = (path: string) => findField(undefined, path.split(".")) ?? a
 const fieldsNamed = (names: string, kind = "") =>
   Object.fromEntries(names.split(/\s+/).map((name) => [name, findField(kind, [name]) ?? anything]));
 
+/** Declares a map of a schematic. Its keys accept anything, except for those in `nested`. */
+const schematicMap = (keys: readonly string[], nested: Readonly<Record<string, Field>> = {}) =>
+  object({ ...fieldsNamed(keys.join(" ")), ...nested });
+
+/** The Image Factory refuses unknown keys, but never sees them, because talhelper decodes and re-encodes a schematic. */
+const schematic = schematicMap(schematicKeys.root, {
+  overlay: schematicMap(schematicKeys.overlay),
+  customization: schematicMap(schematicKeys.customization, {
+    meta: list(schematicMap(schematicKeys.meta)),
+    systemExtensions: schematicMap(schematicKeys.systemExtensions),
+    secureboot: schematicMap(schematicKeys.secureboot),
+    diskImage: schematicMap(schematicKeys.diskImage),
+  }),
+});
+
 /** The keys that are valid both in a node and in the `controlPlane` and `worker` sections. */
 const shared = {
   ...fieldsNamed(`nodeLabels nodeAnnotations nodeTaints disableSearchDomain nameservers extraManifests certSANs patches
-    talosImageURL noSchematicValidate schematic imageSchematic filenameTmpl configPatches inlinePatch extensions`),
+    talosImageURL noSchematicValidate imageSchematic filenameTmpl configPatches inlinePatch extensions`),
+  schematic,
   machineSpec: object(fieldsNamed("mode arch secureboot useUKI bootMethod imageSuffix")),
   machineDisks: configField("machine.disks"),
   machineFiles: list(object(fieldsNamed("content permissions path op skipEnvsubst"))),
@@ -35,8 +52,9 @@ const shared = {
 };
 
 const talconfigSchema = object({
-  ...fieldsNamed(`clusterName talosVersion kubernetesVersion endpoint domain allowSchedulingOnMasters patches imageFactory
+  ...fieldsNamed(`clusterName talosVersion kubernetesVersion endpoint domain allowSchedulingOnMasters patches
     allowSchedulingOnControlPlanes additionalMachineCertSans additionalApiServerCertSans clusterPodNets clusterSvcNets`),
+  imageFactory: object(fieldsNamed("registryURL schematicEndpoint protocol installerURLTmpl ISOURLTmpl")),
   inlineManifests: list(object(fieldsNamed("name contents skipEnvsubst"))),
   cniConfig: configField("cluster.network.cni"),
   controlPlane: object(shared),

@@ -106,6 +106,38 @@ describe("config.talhelper", () => {
     expect(notes).toMatchObject([{ code: "file_reformatted" }]);
   });
 
+  // talhelper 3.1 gives each of these schematics the same ID as the one without the misplaced key.
+  test.each([
+    ["{ customization: {} }", "{ customization: {}, nodeLabels: { site: $DOMAIN } }"],
+    ["{ customization: {} }", "{ extraKernelArgs: [quiet] }"],
+    ["{ customization: {} }", "{ customization: { officialExtensions: [siderolabs/zfs] } }"],
+    ["{ customization: {} }", "{ customization: { systemExtensions: { extraKernelArgs: [quiet] } } }"],
+    ["{ customization: {} }", "{ customization: { secureboot: { enabled: true } } }"],
+    ["{ customization: {} }", "{ customization: { diskImage: { size: 1 } } }"],
+    [
+      "{ customization: { meta: [{ key: 12, value: a }] } }",
+      "{ customization: { meta: [{ key: 12, value: a, b: c }] } }",
+    ],
+    [
+      "{ overlay: { name: rpi_generic, image: siderolabs/sbc-raspberrypi, options: { a: b } } }",
+      "{ overlay: { name: rpi_generic, image: siderolabs/sbc-raspberrypi, options: { a: b }, board: pi } }",
+    ],
+  ])("builds the schematic %s from %s, and warns", async (clean, written) => {
+    const withSchematic = (schematic: string) => render(smallTalhelper(`controlPlane: { schematic: ${schematic} }`));
+
+    const { image, notes } = await withSchematic(written);
+
+    expect(image).toBe((await withSchematic(clean)).image);
+    expect(notes).toMatchObject([{ code: "key_ignored" }]);
+  });
+
+  test("warns about a key that talhelper ignores under imageFactory", async () => {
+    const { image, notes } = await render(smallTalhelper("imageFactory: { registryUrl: factory.example.com }"));
+
+    expect(image).toMatch(/^factory\.talos\.dev\//);
+    expect(notes).toMatchObject([{ code: "key_ignored" }]);
+  });
+
   test("contacts a node with a secret address by its hostname", async () => {
     const { node, notes } = await render(
       replacing(smallTalhelper(), talconfig, "ipAddress: 10.0.0.1", "ipAddress: $DOMAIN"),
