@@ -18,7 +18,6 @@ import { proposeClusters, readProposed } from "../../desired/settings/propose-cl
 import { maySetVersion } from "../../diff/files/find-version-changes.ts";
 import { ignoreUserError } from "../../shared/errors.ts";
 import { isIpAddress } from "../../talos/fields/ip-address.ts";
-import { askForAddresses } from "./ask-for-addresses.ts";
 import { findVersions, type VersionMention } from "./find-versions.ts";
 import { withBootstrap } from "./propose-bootstrap.ts";
 import { withSafeguards } from "./propose-safeguards.ts";
@@ -154,10 +153,9 @@ const isVariablesFile = (path: string) => /\.(tfvars|envrc|ini)$/.test(path) && 
 
 async function proposeDrafts(texts: Texts, context: RenderContext): Promise<readonly Proposal[]> {
   const proposals = await proposeClusters(texts, context);
-  return pMap(proposals, async (proposal) => {
-    const withAddressTodo = await askForAddresses(proposal, context);
-    return withBootstrap(withSafeguards(withAddressTodo, textsOf(proposal, proposals, texts)), texts, context);
-  });
+  return pMap(proposals, (proposal) =>
+    withBootstrap(withSafeguards(proposal, textsOf(proposal, proposals, texts)), texts, context),
+  );
 }
 
 /** Tries a draft, ignoring its TODOs. `isBuilt` if any node builds. `nodes` is empty unless all have an IP address. */

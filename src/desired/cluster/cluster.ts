@@ -31,8 +31,6 @@ export interface NodeEntry {
   /** Replaces the cluster's patches. */
   readonly patches?: readonly PatchLayer[];
   readonly variables: Readonly<Record<string, string>>;
-  /** The address in topf.yaml or talconfig.yaml is a secret or an unknown variable. `address` is the node's name. */
-  readonly hasUnreadAddress?: boolean;
 }
 
 /** A node whose role and address are known. */

@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { callCli } from "../../support/call-cli.ts";
 import { startCluster } from "../../support/start-cluster.ts";
-import { smallTalhelper, talconfig } from "../../support/talhelper-repository.ts";
+import { replacing, smallTalhelper, talconfig } from "../../support/talhelper-repository.ts";
 import { temporaryFolder } from "../../support/temporary-folder.ts";
 
 const path = ".github/talos-chatops.yaml";
@@ -73,6 +73,14 @@ describe("talos-chatops init", () => {
     expect(await readFile(join(directory, ".github/talos-chatops.yaml"), "utf8")).toContain(
       `config:\n      talhelper: ${talconfig}\n    secrets:\n      environment: [ PROXY_TOKEN ]\n`,
     );
+  });
+
+  test("completes the settings for a node with an encrypted address, and warns that its name is used", async () => {
+    const files = replacing(smallTalhelper(), talconfig, "ipAddress: 10.0.0.1", "ipAddress: $DOMAIN");
+
+    const { stderr } = await callCli(["init"], { directory: await temporaryFolder(files) });
+
+    expect(stderr).toMatch(/ok +m1.*contacted by its name.*Every node renders/s);
   });
 
   test("takes no role from a README or a node's name, and contacts no node until you have answered", async () => {

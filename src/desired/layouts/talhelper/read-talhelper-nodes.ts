@@ -88,7 +88,6 @@ function toEntries({ hostname, ipAddress, controlPlane }: Declaration, position:
     fileName,
     role,
     address: isUnresolved(address) ? fileName : address,
-    hasUnreadAddress: isUnresolved(address) || undefined,
     position,
     variables: {},
   });

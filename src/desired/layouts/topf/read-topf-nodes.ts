@@ -42,7 +42,6 @@ function toEntry({ host, role, ip }: z.infer<typeof nodeSchema>): NodeEntry {
     fileName: host,
     role: role === "worker" ? "worker" : "controlplane",
     address: ip && !isSecret ? ip : host,
-    hasUnreadAddress: isSecret || undefined,
     variables: {},
   };
 }
