@@ -140,8 +140,8 @@ function read(file: string | undefined, input: string, { trace, folder }: Shell)
 /** Returns a `config` mark, followed by an `unknown` mark if `inputs` have anything that isn't simulated. */
 function markConfig(layers: readonly Layer[], inputs: readonly string[], trace: Trace): string {
   const config = trace.mark({ kind: "config", layers });
-  const unsimulated = trace.describe(inputs.join(" "));
-  return unsimulated === "" ? config : config + trace.unknown(unsimulated);
+  const joined = inputs.join(" ");
+  return trace.isFullySimulated(joined) ? config : config + trace.unknown(joined);
 }
 
 /** Records how minijinja-cli would render one file. */

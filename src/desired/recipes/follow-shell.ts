@@ -117,7 +117,8 @@ function follow(node: SyntaxNode | undefined, shell: Shell, input = ""): ShellRe
       return followBranches([...branches, [() => true, node.else]], shell, visit);
     }
     case "Case": {
-      const matches = (pattern: Word) => followTest([expand(node.word, shell), "==", expand(pattern, shell)], shell);
+      const matches = (pattern: Word) =>
+        pattern.text === "*" || followTest([expand(node.word, shell), "==", expand(pattern, shell)], shell);
       const branches = node.items.map((item): Branch => [() => any(item.pattern.map(matches)), item.body]);
       return followBranches(branches, shell, visit);
     }
@@ -153,8 +154,19 @@ export function joinResults(first: ShellResult, second: ShellResult): ShellResul
   return { output: first.output + second.output, ok: second.ok };
 }
 
-/** Follows a step that may or may not run. What it prints, writes or assigns is marked as unknown. */
-function followUncertain(shell: Shell, step: () => ShellResult): ShellResult {
+/**
+ * Follows a step that may or may not run, and the step that runs `otherwise`. Only what depends on the condition is
+ * marked as unknown, so `if ping vault; then op inject -i a.yaml; else cat a.yaml; fi` prints a.yaml.
+ */
+function followUncertain(shell: Shell, step: () => ShellResult, otherwise: () => ShellResult = success): ShellResult {
+  const first = followPossiblePath(shell, step);
+  const second = followPossiblePath(shell, otherwise);
+  const output = shell.trace.isSame(first, second) ? first : first + second + shell.trace.unknown(conditional);
+  return { output, ok: undefined };
+}
+
+/** Follows one path of an unknown condition, and returns its output. The variables and files it changes become unknown. */
+function followPossiblePath(shell: Shell, step: () => ShellResult): string {
   const wasUncertain = shell.uncertain ?? false;
   shell.uncertain = true;
   const { output, ok } = step();
@@ -163,7 +175,7 @@ function followUncertain(shell: Shell, step: () => ShellResult): ShellResult {
   const isErrorHandling = shell.jump === "exit" || ok === false;
   shell.uncertain = wasUncertain || (shell.jump !== undefined && !isErrorHandling);
   shell.jump = undefined;
-  return { output: output && output + shell.trace.unknown(conditional), ok: undefined };
+  return output;
 }
 
 /** Follows commands that are joined by `&&` and `||`. */
@@ -193,7 +205,7 @@ function followBranches([first, ...rest]: readonly Branch[], shell: Shell, visit
   const others = () => followBranches(rest, shell, visit);
 
   const ok = condition();
-  if (ok === undefined) return joinResults(followUncertain(shell, taken), followUncertain(shell, others));
+  if (ok === undefined) return followUncertain(shell, taken, others);
   return ok ? taken() : others();
 }
 
@@ -262,7 +274,9 @@ function redirect(
 /** Records output as a file in the trace, or returns it if it goes to stdout. */
 export function write(file: string | undefined, output: string, { trace, folder, uncertain }: Shell): ShellResult {
   if (file === undefined || file === "-" || file === "/dev/stdout") return success(output);
-  trace.writtenFiles.set(trace.path(folder, file), output + (uncertain ? trace.unknown(conditional) : ""));
+
+  const isKnown = !uncertain || trace.isSame(output, trace.read(folder, file));
+  trace.writtenFiles.set(trace.path(folder, file), isKnown ? output : output + trace.unknown(conditional));
   return success();
 }
 
@@ -309,7 +323,9 @@ function assign({ name, value, append, index, text }: Assignment, shell: Shell):
     value.type === "Word"
       ? before + expand(value, shell)
       : [before, ...value.elements.flatMap((word) => expandToArguments(word, shell))].join(wordSeparator);
-  const result = shell.uncertain || index ? shell.trace.unknown(`${text} ${conditional}`) : after;
+  const current = shell.variables.get(name);
+  const isUnchanged = current !== undefined && shell.trace.isSame(current, after);
+  const result = !index && (!shell.uncertain || isUnchanged) ? after : shell.trace.unknown(`${text} ${conditional}`);
   shell.variables.set(name, result);
   return result;
 }

@@ -5,7 +5,7 @@ import { exportedVariables, exportVariable, followShell, type Shell, subshell } 
 import { dataListAt, dataTextAt, entriesAt, readData } from "./read-data.ts";
 import { followLines, readJust } from "./read-just.ts";
 import { readTaskfile } from "./read-taskfile.ts";
-import { guessArguments, type Recipe } from "./recipe.ts";
+import { guessArguments, type Recipe, titleOf } from "./recipe.ts";
 import { root, type Texts, type Trace } from "./trace.ts";
 
 const miseFiles = [
@@ -45,7 +45,11 @@ export function followRecipe(recipe: Recipe, recipes: readonly Recipe[], trace: 
     const call = findCall(words, sameFileFirst);
     if (call === undefined || trace.commandsLeft-- <= 0) return followProgram(words, input, shell);
 
+    const caller = trace.recipe;
+    trace.recipe = titleOf(call.recipe);
     const result = call.recipe.follow(subshell(shell, { variables: exportedVariables(shell) }), input, call.args);
+    trace.recipe = caller;
+
     // If a config goes in and something else comes out, treat the recipe as an unknown program, which keeps the layers.
     const isUnknownFilter =
       trace.layers(input).length > 0 && trace.layers(result.output).length === 0 && result.output !== "";
@@ -62,6 +66,7 @@ export function followRecipe(recipe: Recipe, recipes: readonly Recipe[], trace: 
     folder: "",
   };
   for (const file of miseFiles.filter((path) => trace.texts.has(path))) loadMiseEnvironment(file, ["env"], shell);
+  trace.recipe = titleOf(recipe);
   return recipe.follow(shell, "").output;
 }
 

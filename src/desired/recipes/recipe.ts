@@ -11,6 +11,9 @@ export interface Recipe {
   follow(shell: Shell, input: string, args?: readonly string[]): ShellResult;
 }
 
+/** Names a recipe for a message, such as `apply in justfile`. */
+export const titleOf = ({ name, file }: Recipe): string => `${name} in ${file}`;
+
 /** The names of a parameter that takes the node, the most likely first: `NODE_NAME` wins over `ip`. */
 const nodeParameterPatterns = [/^(node|host|machine)_?(name)?$/i, /^(node_?)?(ip|name|address|target|n)$/i];
 

@@ -5,6 +5,7 @@
  * placeholder for the mark. For example, `cat a.yaml` prints the placeholder of a `config` mark with the layer a.yaml.
  */
 import { posix } from "node:path";
+import { isDeepStrictEqual } from "node:util";
 import type { Role } from "../../talos/role.ts";
 
 /** The repository's text files, by path. */
@@ -25,13 +26,14 @@ export interface Layer {
 
 /**
  * What a placeholder stands for:
- * - `unknown`: a value that only a real run could compute. `source` describes where the value comes from.
+ * - `unknown`: a value that only a real run could compute. `source` describes where the value comes from, and
+ *   `recipe` is the title of the recipe that has this step.
  * - `config`: the content of one file, or of several merged files
  * - `schematic`: the ID of a schematic file
  * - `lookup`: a known value from a data file, with the template expression that reads it
  */
 export type Mark =
-  | { readonly kind: "unknown"; readonly source: string }
+  | { readonly kind: "unknown"; readonly source: string; readonly recipe: string | undefined }
   | { readonly kind: "config"; readonly layers: readonly Layer[] }
   | { readonly kind: "schematic"; readonly layer: Layer }
   | { readonly kind: "lookup"; readonly expression: string; readonly value: string };
@@ -61,6 +63,8 @@ export class Trace {
   readonly environments: ReadonlyMap<string, string>[] = [];
   /** Set if the recipe takes the cluster as an argument. */
   cluster: string | undefined;
+  /** The title of the recipe that is being simulated. It changes while one recipe calls another. */
+  recipe: string | undefined;
   /** How many more commands may be simulated. This limit stops recursive recipes. */
   commandsLeft = 400;
   readonly #marks: Mark[] = [];
@@ -77,7 +81,7 @@ export class Trace {
 
   /** Returns a placeholder for a value that only a real run would know. */
   unknown(source: string): string {
-    return this.mark({ kind: "unknown", source: this.describe(source) });
+    return this.mark({ kind: "unknown", source: this.describe(source), recipe: this.blame(source) ?? this.recipe });
   }
 
   /** Returns a placeholder for a value from a data file, with the template expression that reads it. */
@@ -96,6 +100,17 @@ export class Trace {
 
   hasUnknown(value: string): boolean {
     return this.marks(value).some(({ kind }) => kind === "unknown");
+  }
+
+  /** Returns the title of the recipe with the first step that made a value unknown. */
+  blame(value: string): string | undefined {
+    return this.marks(value).find((mark) => mark.kind === "unknown")?.recipe;
+  }
+
+  /** Checks whether two values have the same text and equal marks. Line breaks at the end don't count. */
+  isSame(first: string, second: string): boolean {
+    const textOf = (value: string) => value.replace(markPattern, "\uE000").replace(/(?<!\n)\n+$/, "");
+    return textOf(first) === textOf(second) && isDeepStrictEqual(this.marks(first), this.marks(second));
   }
 
   /** Checks whether a config has nothing but layers: no added text, and no step that couldn't be simulated. */

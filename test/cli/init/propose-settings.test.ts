@@ -160,6 +160,45 @@ build host:
     expect(ash.certSANs[0]).toBe("right");
   });
 
+  const withFill = (...lines: string[]) => ({
+    ...base("a"),
+    ...nodes,
+    justfile: [`push node:\n  just fill | ${apply}\nfill:`, "#!/bin/bash", `text=$(${template})`, ...lines].join(
+      "\n  ",
+    ),
+  });
+
+  test.each([
+    ["prints", 'if grep -q op: <<< "$text"; then echo "$text" | op inject; else echo "$text"; fi'],
+    [
+      "renders",
+      `case $STORE in op) ${template} | op inject ;; vals) ${template} | vals eval ;; *) ${template} ;; esac`,
+    ],
+    ["assigns", '[[ $text = *op:* ]] && text=$(echo "$text" | op inject); echo "$text"'],
+    ["writes", 'f=$(mktemp); echo "$text" > $f; if op whoami > /dev/null; then op inject -i $f -o $f; fi; cat $f'],
+  ])("that %s the same config whether or not it injects secrets", async (_, line) => {
+    const { ash } = await render(withFill(line));
+    expect(ash).toEqual({ type: "controlplane", certSANs: ["a", "ash"] });
+  });
+
+  test.each([
+    ["another file", 'if ping nas; then echo "$text"; else cat talos/other.yaml; fi'],
+    ["other values", `if ping nas; then ${template} -D zone=1; else ${template} -D zone=2; fi`],
+    ["nothing", 'if ping nas; then echo "$text"; fi'],
+    ["an edited config", 'if ping nas; then echo "$text" | sed s/a/b/; else echo "$text"; fi'],
+    ["a changed variable", 'ping nas && text=$(cat talos/other.yaml); echo "$text"'],
+  ])("and names the called recipe that may print %s", async (_, line) => {
+    const { ash } = await render(withFill(line));
+    expect(ash).toMatch(/Cannot interpret.* fill in justfile/);
+  });
+
+  test("and names the called recipe that computes a value", async () => {
+    const recipe = justfile(`${template} -D packed=$(just pack) | ${apply}`).justfile;
+    const pack = "pack:\n  cat talos/early.txt | zstd | base64";
+    const text = await propose({ ...base("{{ packed }}"), ...nodes, justfile: `${recipe}\n${pack}` });
+    expect(text).toMatch(/packed: # TODO: .* pack in justfile .*zstd/);
+  });
+
   test("with secrets from the environment, and a role that it doesn't pass", async () => {
     const { config, secrets } = await clusterOf({
       ...withToken("{{ ENV.JOIN }}\n  type: {{ ENV['MACHINE_TYPE'] }}"),
@@ -294,21 +333,7 @@ describe("proposeSettings() guesses from file names", () => {
   });
 });
 
-test.each<[string, Files]>([
-  [
-    "talhelper",
-    {
-      "talconfig.yaml":
-        "nodes:\n  - { hostname: ash, ipAddress: 192.0.2.1 }\n  - { hostname: elm, ipAddress: $ELM_ADDRESS }\n",
-    },
-  ],
-  [
-    "topf",
-    {
-      "topf.yaml":
-        "nodes:\n  - { host: ash, role: control-plane }\n  - { host: elm, role: worker, ip: ref+sops://ips.yaml#elm }\n",
-    },
-  ],
-])("proposeSettings() asks for an address that %s keeps secret", async (_, files) => {
-  expect((await clusterOf(files)).config.todo).toEqual([expect.stringContaining("the address of elm in")]);
+test("proposeSettings() leaves no open question about an address that topf keeps secret", async () => {
+  const topf = "nodes:\n  - { host: elm, role: worker, ip: ref+sops://ips.yaml#elm }\n";
+  expect((await clusterOf({ "topf.yaml": topf })).config).toEqual({ topf: "topf.yaml" });
 });

@@ -17,7 +17,7 @@ import { posix } from "node:path";
 import type { Role } from "../../../talos/role.ts";
 import { compareNames } from "../../cluster/node-sources.ts";
 import { followRecipe, readRecipes } from "../../recipes/read-recipes.ts";
-import { clusterFolder, type Recipe } from "../../recipes/recipe.ts";
+import { clusterFolder, type Recipe, titleOf } from "../../recipes/recipe.ts";
 import { type Layer, type NodeFile, type Texts, Trace, writtenRole } from "../../recipes/trace.ts";
 import { stemOf, yamlEnding } from "../file-names.ts";
 import {
@@ -39,6 +39,8 @@ export interface NodeBuild extends NodeFile {
   readonly address?: string;
   /** Describes the steps that change the config but couldn't be simulated. Empty or absent if there are none. */
   readonly unsimulatedSteps?: string;
+  /** The recipe with the first of these steps. The recipe that builds the node may only call it. */
+  readonly unsimulatedRecipe?: string;
   /** The role that was used to guess the layers. It defaults to `controlplane` if the node's role is unknown. */
   readonly assumedRole?: Role;
 }
@@ -76,11 +78,14 @@ export function findBuilds(texts: Texts): readonly ClusterBuild[] {
   const clusters = [...clusterByKey.values()];
 
   const coveredFolders = clusters.flatMap(({ nodes }) => nodes.map(folderOf));
-  const questions = [questionAboutGuess(applyRecipes, texts)];
   const guesses = candidates
     .flatMap((node) => guessNode(new Trace(texts, node)))
     .filter((node) => !coveredFolders.includes(folderOf(node)));
-  return [...clusters, ...Array.from(groupByCluster(guesses).values(), (nodes) => ({ nodes, questions }))];
+  const guessedClusters = Array.from(groupByCluster(guesses).values(), (nodes) => {
+    const culprit = findUninterpreted(preferredFirst, recipes, nodes);
+    return { nodes, questions: [questionAboutGuess(culprit, texts)] };
+  });
+  return [...clusters, ...guessedClusters];
 }
 
 /** Lists the files that may belong to a node, once for each name that the node may have. */
@@ -135,8 +140,6 @@ function rankRecipe({ name }: Recipe): number {
   return rank === -1 ? preferredNames.length : rank;
 }
 
-const titleOf = ({ name, file }: Recipe) => `${name} in ${file}`;
-
 /** Returns a build for each config that a recipe applies. If it applies none, its output counts as the config. */
 function simulateRecipe(recipe: Recipe, recipes: readonly Recipe[], trace: Trace): readonly NodeBuild[] {
   // `followRecipe` fills `trace.applied`, so each simulation needs a new trace.
@@ -148,6 +151,7 @@ function simulateRecipe(recipe: Recipe, recipes: readonly Recipe[], trace: Trace
     layers: trace.layers(config),
     address,
     unsimulatedSteps: trace.describe(config),
+    unsimulatedRecipe: trace.blame(config),
   }));
 }
 
@@ -214,12 +218,24 @@ function questionsAboutConflict(cluster: ClusterBuild, recipe: string, builds: r
   return [`${recipe} can also build ${conflicting.name} from ${files}. Check which files you use.`];
 }
 
+/** Names the recipe that keeps the preferred recipe from building a guessed cluster: one that it calls, or else itself. */
+function findUninterpreted(
+  [preferred]: readonly Recipe[],
+  recipes: readonly Recipe[],
+  [node]: readonly NodeBuild[],
+): string | undefined {
+  if (preferred === undefined || node === undefined) return undefined;
+
+  const builds = simulateRecipe(preferred, recipes, new Trace(node.trace.texts, node.trace.node));
+  return builds.find((build) => build.unsimulatedRecipe)?.unsimulatedRecipe ?? titleOf(preferred);
+}
+
 /** Matches code in any language that builds or applies configs, including Terraform's Talos provider. */
 const configBuildingCode = /apply-config|talosctl.{0,300}gen.{0,20}config|talos_machine_configuration/;
 
 /** Asks the user to check guessed layers, against the recipe or file that seems to build the configs, if any. */
-function questionAboutGuess([recipe]: readonly Recipe[], texts: Texts): string {
-  const builder = recipe ? titleOf(recipe) : [...texts].find(([, text]) => configBuildingCode.test(text))?.[0];
+function questionAboutGuess(recipe: string | undefined, texts: Texts): string {
+  const builder = recipe ?? [...texts].find(([, text]) => configBuildingCode.test(text))?.[0];
   if (builder) return `Cannot interpret ${builder}. Check that base, patches and values match it.`;
   return "Each node's files were guessed from their names. Check base and patches.";
 }

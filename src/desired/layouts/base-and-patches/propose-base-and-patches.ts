@@ -227,18 +227,21 @@ function checkOptions(nodes: readonly NodeBuild[], templates: TemplateSettings) 
 }
 
 /** Returns a question for each step of the recipe that talos-chatops can't reproduce. */
-function checkSteps({ name, unsimulatedSteps, layers, trace }: NodeBuild): readonly string[] {
+function checkSteps({ name, unsimulatedSteps, unsimulatedRecipe, layers, trace }: NodeBuild): readonly string[] {
   const jinjaTagStart = /\{[{%#](?! *op:)/; // but not 1Password's `{{ op://… }}`
   const unrendered = layers.filter(
     ({ file, template }) => !template && jinjaTagStart.test(trace.texts.get(file) ?? ""),
   );
   // Without the parts that differ between nodes, all nodes give the same question, which is then listed once.
   const step = unsimulatedSteps?.replaceAll(name, "<node>").replace(/\/tmp\/\d+\b/g, "<temporary file>");
+  const recipe = unsimulatedRecipe ?? "your recipe";
 
   return [
     // note-gaps.ts relies on "part of the recipe: " to hide the arguments, which can contain secrets.
     ...(step
-      ? [`Cannot interpret this part of the recipe: ${step}. Check that the settings produce the same config.`]
+      ? [
+          `Cannot interpret this part of the recipe: ${step}. Check that the settings produce the same config as ${recipe}.`,
+        ]
       : []),
     ...unrendered.map(
       ({ file }) => `The recipe doesn't render ${file}, but talos-chatops does. Put literal braces in a raw block.`,

@@ -244,9 +244,11 @@ function dependsOnlyOn(key: "name" | "role", uses: readonly Use[]): boolean {
 
 /** Creates an empty YAML value, with a comment that says where it is needed. */
 function todoValue({ file, passed, value, node }: Use): Scalar {
+  const recipe = node.trace.blame(passed ?? "");
+  const subject = recipe === undefined ? "The recipe" : `The recipe ${recipe}`;
   const source =
     value === undefined ? `takes it from: ${node.trace.describe(passed ?? "")}` : "passes different values";
   return Object.assign(new Scalar(null), {
-    comment: ` TODO: ${file} uses it${passed === undefined ? "" : `. The recipe ${source}`}`,
+    comment: ` TODO: ${file} uses it${passed === undefined ? "" : `. ${subject} ${source}`}`,
   });
 }
