@@ -52,6 +52,32 @@ talosctl machineconfig patch <(minijinja-cli --env talos/machineconfig.yaml.j2) 
     expect(text.includes(token)).toBe(isCopied);
   });
 
+  test("lists the edited and new files that it ignores, if they could change the settings", async () => {
+    const { root } = await commit({
+      ...files,
+      ".gitignore": "local.sh\n",
+      "app.yaml": "replicas: 1\n",
+      "dos.sh": "a\n",
+    });
+    const unstaged = {
+      "apply.sh": `${script}echo done\n`,
+      "talos/gpu.yaml": "machine:\n  sysctls: { a: b }\n",
+      "talos/secrets.yaml": "trustdinfo:\n  token: a\n",
+      "local.sh": exported,
+      "app.yaml": "replicas: 2\n",
+      "dos.sh": "a\r\n",
+    };
+    for (const [path, text] of Object.entries(unstaged)) writeFileSync(join(root, path), text);
+
+    const { warnings } = JSON.parse((await callCli(["init", "--dry-run", "--json", "--root", root])).stdout);
+    expect(warnings).toContainEqual(
+      expect.objectContaining({
+        code: "file_unstaged",
+        message: expect.stringMatching(/ in apply.sh, talos.gpu.yaml$/),
+      }),
+    );
+  });
+
   test("follows no link to an ignored file", async () => {
     const { root, git } = await commit({ ...files, ".gitignore": "local.sh\n", "local.sh": exported });
     symlinkSync("local.sh", join(root, "secrets.sh"));

@@ -9,17 +9,25 @@ import { readBlob } from "./read-blob.ts";
  * Limits a working tree to what Git's index has. Ignored files, local edits and decrypted copies can hold secrets.
  * A folder outside a repository is returned as it is.
  *
+ * @param edited collects the paths that were read from the index because the working tree has another text
  * @throws UserError `layout_unknown` if Git lists no file
  */
-export async function onlyTracked(root: string, files: RepositoryFiles): Promise<RepositoryFiles> {
+export async function onlyTracked(
+  root: string,
+  files: RepositoryFiles,
+  edited?: Set<string>,
+): Promise<RepositoryFiles> {
   if (!isInRepository(root)) return files;
   const index = await readIndex(root);
 
   const readContent = async (entry: GitEntry) => {
     // Most files are unchanged, and a partial clone may not have their objects.
     const text = entry.kind === "file" ? await files.read(entry.path) : undefined;
-    const isUnchanged = text !== undefined && blobId(text) === entry.id;
-    return isUnchanged ? text : readBlob(root, entry);
+    if (text !== undefined && blobId(text) === entry.id) return text;
+
+    const staged = await readBlob(root, entry);
+    if (text !== undefined && withUnixLineEnds(text) !== withUnixLineEnds(staged)) edited?.add(entry.path);
+    return staged;
   };
 
   return {
@@ -27,6 +35,16 @@ export async function onlyTracked(root: string, files: RepositoryFiles): Promise
     list: async (directory, options) => (await files.list(directory, options)).filter((path) => index.has(path)),
     read: (path) => readEntry(path, index, readContent),
   };
+}
+
+/** With `core.autocrlf`, Git checks out an unchanged file with other line ends. */
+const withUnixLineEnds = (text: string) => text.replaceAll("\r\n", "\n");
+
+/** Lists the files that Git neither tracks nor ignores. A folder outside a repository has none. */
+export async function listUntracked(root: string): Promise<readonly string[]> {
+  if (!isInRepository(root)) return [];
+  const listed = await runGit(root, ["ls-files", "--others", "--exclude-standard", "-z"]);
+  return listed?.match(/[^\0]+/g) ?? [];
 }
 
 async function readIndex(root: string): Promise<ReadonlyMap<string, GitEntry>> {

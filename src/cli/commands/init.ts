@@ -3,7 +3,7 @@ import pMap from "p-map";
 import { readWorkflows } from "../../adapters/github/read-workflow.ts";
 import { readRepositoryName } from "../../adapters/workspace/read-remote.ts";
 import { readRemoval } from "../../adapters/workspace/read-removal.ts";
-import { onlyTracked } from "../../adapters/workspace/tracked-files.ts";
+import { listUntracked, onlyTracked } from "../../adapters/workspace/tracked-files.ts";
 import { writeFileAtomically } from "../../adapters/workspace/write-file.ts";
 import { type Cluster, defaultSettingsPath } from "../../desired/cluster/cluster.ts";
 import { recordReads } from "../../desired/cluster/repository-files.ts";
@@ -15,6 +15,7 @@ import { readSettingsText } from "../../desired/settings/read-settings-text.ts";
 import { logText } from "../../shared/plain-text.ts";
 import { findUpgraders } from "../init/find-upgraders.ts";
 import { noteUnreadFiles } from "../init/note-unread-files.ts";
+import { noteUnstagedFiles } from "../init/note-unstaged-files.ts";
 import {
   type InitialSettings,
   type ProposedSettings,
@@ -39,12 +40,15 @@ export async function run(call: CommandCall): Promise<ExitCode> {
   const { root, files } = repository;
   const path = settingsPath(call, root);
   const old = await readSettingsText(files, path, call);
-  const context = await openRenderContext(await onlyTracked(root, files), { signal });
+  const edited = new Set<string>();
+  const context = await openRenderContext(await onlyTracked(root, files, edited), { signal });
   const settings = await findSettings(call, repository, context, { path, old });
   const { text, newFiles, alternative, notes = [] } = settings;
   const clusters = await readProposed(text, files);
 
-  const { findings, layout } = await checkClusters(call, clusters, repository, settings);
+  const { findings, used, layout } = await checkClusters(call, clusters, repository, settings);
+  const ownPaths = [path, ...newFiles.map((file) => file.path)];
+  const unstaged = [...edited, ...(await listUntracked(root))].filter((file) => !ownPaths.includes(file));
   // Settings at another path are only a draft, so they must not change Renovate's rules.
   const renovate = layout && path === defaultSettingsPath ? await updateRules(repository, layout, call) : undefined;
 
@@ -56,6 +60,7 @@ export async function run(call: CommandCall): Promise<ExitCode> {
   }
 
   const warnings = [
+    ...(await noteUnstagedFiles(unstaged, used, { files, signal })),
     ...notes,
     ...(layout ? await noteUnreadFiles(clusters, layout.used, context, path) : []),
     ...(await findUpgraders(context.files, signal, rules)),
@@ -138,7 +143,7 @@ async function checkClusters(
 
   const nodes = new Map(findings.map((finding) => [finding.cluster, listBuilt(finding)]));
   const allRender = clusters.every((cluster) => nodes.get(cluster.name)?.length === cluster.nodes.length);
-  return { findings, layout: allRender ? { nodes, used, newFiles } : undefined };
+  return { findings, used, layout: allRender ? { nodes, used, newFiles } : undefined };
 }
 
 function showSettings(call: CommandCall, { path, old }: SettingsFile, { text, newFiles }: FoundSettings): void {
