@@ -2,7 +2,7 @@
 
 import { readDefaultBranch } from "../adapters/github/commits.ts";
 import { hasRole } from "../adapters/github/people.ts";
-import { queryFile } from "../adapters/github/query-repository.ts";
+import { exactText, queryFile } from "../adapters/github/query-repository.ts";
 import type { Identity } from "../chatops/permission.ts";
 import { type Fields, fieldsOf } from "../shared/untrusted-json.ts";
 import type { Task } from "./choose-task.ts";
@@ -38,8 +38,9 @@ async function mayRunCommands(author: Identity, payload: Fields, repository: Job
 async function isListedInPermissions(author: Identity, { github, settingsPath, settingsAt, signal }: JobRepository) {
   const login = author.login.toLowerCase();
   const file = await queryFile(github, `HEAD:${settingsPath}`, { signal });
-  const hasQuerySucceeded = file !== undefined; // A missing file is null.
-  if (hasQuerySucceeded && !file?.text?.toLowerCase().includes(login)) return false;
+  // A missing file lists nobody. A failed query, or a file that GitHub returns no text for, rules nobody out.
+  const text = file === null ? "" : exactText(file);
+  if (text !== undefined && !text.toLowerCase().includes(login)) return false;
 
   const { clusters } = await settingsAt((await readDefaultBranch(github, { signal })).sha);
   const listedUsers = clusters.flatMap(({ permissions }) => permissions).flatMap(({ users = [] }) => users);

@@ -9,20 +9,24 @@ describe("admitAuthor() in a public repository", () => {
     { who: "a reader", login: "reader", isAdmitted: false },
     { who: "a stranger whose login is part of a listed one", login: "car", isAdmitted: false },
     { who: "a listed user", login: "Carol", isAdmitted: true },
+    { who: "a user listed in UTF-16", login: "Carol", encoding: "utf16le", isAdmitted: true },
     { who: "a collaborator", login: "alice", owner: "User", association: "COLLABORATOR", isAdmitted: true },
     { who: "a writer with a hidden membership", login: "alice", isAdmitted: true },
     { who: "a writer's branch", login: "alice", owner: "User", kind: "branch", isAdmitted: true },
     { who: "a stranger's branch", login: "mallory", kind: "branch", isAdmitted: false },
     { who: "an ignored event", login: "alice", association: "OWNER", kind: "ignored", isAdmitted: false },
   ] as const)("returns $isAdmitted for $who", async (row) => {
-    const { login, owner, association, kind } = {
+    const { login, owner, association, kind, encoding } = {
       owner: "Organization",
       association: "NONE",
       kind: "command" as const,
+      encoding: "utf8" as const,
       ...row,
     };
-    const { world, repository, settle, run } = await startRequestScene();
-    settle(`${clusterSettings}    permissions: [{ commands: [status], users: [dave, CAROL] }]\n`);
+    const { world, repository, run } = await startRequestScene();
+    const settings = `\ufeff${clusterSettings}    permissions: [{ commands: [status], users: [dave, CAROL] }]\n`;
+    const file = { mode: "100644", content: Buffer.from(settings, encoding) } as const;
+    world.push(repository, "main", { ".github/talos-chatops.yaml": file });
     world.setRole(repository, "reader", "read");
     const author = world.addUser(login);
     const tasks = {
