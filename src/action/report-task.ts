@@ -1,6 +1,6 @@
 /** Nobody watches a scheduled run or an automatic sync, so a failure opens a notice, and the next success resolves the notice. */
 
-import { usesSyncWorkflow } from "../desired/cluster/cluster.ts";
+import { type Cluster, usesSyncWorkflow } from "../desired/cluster/cluster.ts";
 import type { SafeText } from "../diff/redaction/redacted.ts";
 import { describeTask, type TaskTopic } from "../report/notice/describe-task.ts";
 import type { Task } from "./choose-task.ts";
@@ -18,14 +18,20 @@ export async function reportTask(task: Task, failures: readonly SafeText[], job:
   if (failures.length > 0 && failures.every((failure) => isAlreadyReported(failure, job))) return markReported("task");
 
   const clusters = await findClusters(inputs.cluster, job);
-  // If the settings can't be read, a sync may have been due.
-  const maySync = clusters.length === 0 || clusters.some(usesSyncWorkflow);
-  if (task.kind === "commit" && task.trigger === "push" && !maySync) return;
+  if (failures.length > 0 && (await isPushWithoutSync(task, clusters, job))) return;
 
   // Without failures, this notice resolves the earlier one.
   const notice = describeTask({ topic, cluster: inputs.cluster, url: publisher.links.runUrl }, failures);
   const isDelivered = await tell({ notice, audience: { people: [] }, incident: topic, clusters }, publisher);
   if (isDelivered) markReported("task");
+}
+
+/** Checks whether a push has no sync to lose. If it has broken the settings, the settings before it decide. */
+async function isPushWithoutSync(task: Task, clusters: readonly Cluster[], job: Job): Promise<boolean> {
+  if (task.kind !== "commit" || task.trigger !== "push") return false;
+
+  const known = clusters.length > 0 ? clusters : await findClusters(job.inputs.cluster, job, task.before);
+  return known.length > 0 && !known.some(usesSyncWorkflow);
 }
 
 function isAlreadyReported(failure: string, { publisher }: Job): boolean {

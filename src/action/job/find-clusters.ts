@@ -5,11 +5,15 @@ import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { Job } from "./open-job.ts";
 
-/** Lists the default branch's clusters, or only the one with this name. Empty if the settings can't be read. */
-export async function findClusters(name: string | undefined, { repository }: Pick<Job, "repository">) {
+/**
+ * Lists the default branch's clusters, or only the one with this name. Empty if the settings can't be read.
+ *
+ * @param sha a commit of the default branch. Default: its head.
+ */
+export async function findClusters(name: string | undefined, { repository }: Pick<Job, "repository">, sha?: string) {
   const { github, settingsAt, signal } = repository;
   try {
-    const { clusters } = await settingsAt((await readDefaultBranch(github, { signal })).sha);
+    const { clusters } = await settingsAt(sha ?? (await readDefaultBranch(github, { signal })).sha);
     return clusters.filter((cluster) => name === undefined || cluster.name === name);
   } catch (error) {
     if (error instanceof UserError || signal.aborted) return [];
