@@ -18,7 +18,7 @@ import { writeOutputs } from "../job/outputs.ts";
 const notListed = "GitHub doesn't list the latest push or its pull request yet";
 
 /** Plans the syncs that are due. Returns true if any of them is new rather than resumed. */
-export async function planMerges(job: Job, { isPush = false } = {}): Promise<boolean> {
+export async function planMerges(job: Job): Promise<boolean> {
   const { inputs, publisher, repository } = job;
   const { name, sha, settings } = await readBranch(repository);
   const isListed = await awaitPush(repository.github, { name, sha }, { clock: realClock, signal: repository.signal });
@@ -36,7 +36,7 @@ export async function planMerges(job: Job, { isPush = false } = {}): Promise<boo
       startsSync ||= isNew;
       const place = { number: operations.length + 1, cluster: cluster.name, runner: cluster.runner };
       if (operation) operations.push({ ...operation, ...place });
-      else if (isPush && !isListed) failures.push(`${cluster.name}: ${notListed}`);
+      else if (!isListed) failures.push(`${cluster.name}: ${notListed}`);
       await reportToLaterClusters(cluster, { sha, settings }, readReport, job);
     } catch (error) {
       if (!(error instanceof UserError)) throw error;
