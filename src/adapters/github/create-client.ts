@@ -1,5 +1,6 @@
 /** Creates a REST client with timeouts, retries and rate limit handling. */
 
+import { setTimeout } from "node:timers/promises";
 import { retry } from "@octokit/plugin-retry";
 import { throttling } from "@octokit/plugin-throttling";
 import { Octokit } from "@octokit/rest";
@@ -7,7 +8,7 @@ import { outageSeconds } from "../../shared/errors.ts";
 import { untilAborted } from "../../shared/network.ts";
 import { describeGraphqlErrors, describeRequestError, requestTimeoutMs } from "./describe-request.ts";
 import type { GitHubConnection } from "./github-connection.ts";
-import { failureStatus, isUnavailable } from "./github-error.ts";
+import { failureStatus, isUnavailable, secondaryLimitSeconds } from "./github-error.ts";
 import { limitWrites } from "./limit-writes.ts";
 import { readBody } from "./read-body.ts";
 import { requireApiResponse } from "./require-api-response.ts";
@@ -26,9 +27,27 @@ const nonRetryableStatuses = [400, 401, 403, 404, 405, 409, 410, 422, 451];
 /** Creates an Octokit client with timeouts, retries and rate limit handling. */
 export function createClient(connection: GitHubConnection, quotas?: Quotas): RepositoryClient {
   const client = new Client({ auth: connection.token, ...clientOptions(connection) });
+  if (connection.paced === false) retrySecondaryLimits(client, connection);
   reportFailures(client, connection);
   trackQuotas(client, quotas);
   return client;
+}
+
+/** Waits for secondary rate limits in a client without the throttling plugin, whose queues delay every request. */
+function retrySecondaryLimits({ hook }: Pick<Octokit, "hook">, connection: GitHubConnection): void {
+  const shouldWait = rateLimitHandler("secondary", connection);
+
+  hook.wrap("request", async (send, options) => {
+    for (let retryCount = 0; ; retryCount++) {
+      try {
+        return await send(options);
+      } catch (error) {
+        const seconds = secondaryLimitSeconds(error);
+        if (seconds === undefined || !shouldWait(seconds, options, undefined, retryCount)) throw error;
+        await setTimeout(seconds * (connection.retryUnitMs ?? 1000), undefined, { signal: options.request?.signal });
+      }
+    }
+  });
 }
 
 /** Passes each failed REST or GraphQL request of a client to the connection's `onFailure`. */
@@ -84,15 +103,7 @@ export function createPlainClient(connection: GitHubConnection, quotas?: Quotas)
 
 /** Returns Octokit's options for a client that has the plugins `retry` and `throttling`. */
 export function clientOptions(connection: GitHubConnection) {
-  const { apiUrl, log, retryUnitMs = 1000, paced = true, outlastsOutages } = connection;
-  const rateLimitHandler =
-    (kind: string) => (seconds: number, _options: unknown, _octokit: unknown, retryCount: number) => {
-      const shouldWait = mayWaitForRateLimit(seconds, retryCount, connection);
-      log.warn(
-        `GitHub's ${kind} rate limit is exceeded: ${shouldWait ? `waiting ${seconds} s` : `${seconds} s is too long`}`,
-      );
-      return shouldWait;
-    };
+  const { apiUrl, retryUnitMs = 1000, paced = true, outlastsOutages } = connection;
 
   return {
     baseUrl: apiUrl.replace(/\/+$/, ""),
@@ -110,9 +121,20 @@ export function clientOptions(connection: GitHubConnection) {
       // The plugin waits a minute if a secondary limit names no time.
       fallbackSecondaryRateRetryAfter: (60 * retryUnitMs) / 1000,
       ...limitWrites(1000),
-      onRateLimit: rateLimitHandler("primary"),
-      onSecondaryRateLimit: rateLimitHandler("secondary"),
+      onRateLimit: rateLimitHandler("primary", connection),
+      onSecondaryRateLimit: rateLimitHandler("secondary", connection),
     },
+  };
+}
+
+/** Creates the throttling plugin's callback, which logs a rate limit and returns whether to wait for it. */
+function rateLimitHandler(kind: "primary" | "secondary", connection: GitHubConnection) {
+  return (seconds: number, _options: unknown, _octokit: unknown, retryCount: number) => {
+    const shouldWait = mayWaitForRateLimit(seconds, retryCount, connection);
+    connection.log.warn(
+      `GitHub's ${kind} rate limit is exceeded: ${shouldWait ? `waiting ${seconds} s` : `${seconds} s is too long`}`,
+    );
+    return shouldWait;
   };
 }
 

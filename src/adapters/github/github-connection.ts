@@ -16,6 +16,6 @@ export interface GitHubConnection {
   readonly retryUnitMs?: number;
   /** Retry for minutes instead of seconds. For a job that executes or reports an operation. */
   readonly outlastsOutages?: boolean;
-  /** Limit the writes per minute, and wait for rate limits (default: true). */
+  /** Limit the writes per minute, and wait for the hourly limit (default: true). Every client waits for secondary limits. */
   readonly paced?: boolean;
 }

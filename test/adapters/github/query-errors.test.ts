@@ -22,6 +22,10 @@ test.for(outages)("readFingerprints() retries after %j", async (fault) => {
   expect((await readDespite(fault, { times: 2, paced: true })).size).toBe(1);
 });
 
+test("readFingerprints() waits for a secondary limit in the CLI's client, which isn't paced", async () => {
+  expect((await readDespite({ kind: "secondary-limit" }, { times: 3, paced: false })).size).toBe(1);
+});
+
 test.for(outages)("readFingerprints() reports a lasting %j as an outage", async (fault) => {
   await expect(readDespite(fault, { times: 99 })).rejects.toMatchObject({
     isOutage: true,
