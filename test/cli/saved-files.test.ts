@@ -92,6 +92,12 @@ describe("invisible characters", () => {
     },
   );
 
+  test.each([settings, patch, "talos/topf.yaml"])("render names a Markdown code fence around %s", async (path) => {
+    const { run, edit } = await openExample();
+    await edit(path, (text) => `\`\`\`yaml\n${text}\`\`\`\n`);
+    expect((await run("render cp-1")).stderr).toContain("Markdown code fence");
+  });
+
   test("render keeps one in quotes, in a comment, between words and within a block text", async () => {
     const { run, write } = await openExample();
     await write(

@@ -76,12 +76,13 @@ export function valueFiles({ variables, definitions }: Sources): ReadonlySet<str
 }
 
 async function readEnvFile(file: string, revision: Revision) {
-  return parseEnvFile(await read(file, revision)).map(({ name, text, line }) => {
+  return parseEnvFile(await read(file, revision)).map(({ name, text, line, invisible }) => {
     if (name !== undefined) return [name, text] as const;
 
-    throw new UserError("Cannot read this line as a variable", {
+    const reason = invisible ? `: ${invisible.reason}` : "";
+    throw new UserError(`Cannot read this line as a variable${reason}`, {
       code: "settings_invalid",
-      hint: "Write NAME=value on one line, without backslashes.",
+      hint: invisible?.hint ?? "Write NAME=value on one line, without backslashes.",
       location: { file, line },
     });
   });

@@ -2,6 +2,7 @@ import { parseEnv } from "node:util";
 import { parse as parseToml, TomlError } from "smol-toml";
 import { UserError } from "../../shared/errors.ts";
 import type { ConfigNode } from "../../talos/tree/config-node.ts";
+import { findInvisibleInEnv } from "../../talos/tree/find-invisible.ts";
 import { parseYaml } from "../../talos/tree/parse-yaml.ts";
 import { Float, type InlineNames, type InlineValue } from "../templates/jinja/index.ts";
 
@@ -19,7 +20,7 @@ export function parseDataFile(text: string, file: string, { asText = false } = {
   }
 
   const isDotenv = /\.env(\.\w+)?$/.test(file) && !/\.(ya?ml|json|toml)$/.test(file);
-  if (isDotenv) return parseEnv(text);
+  if (isDotenv) return readDotenv(text, file);
   if (file.endsWith(".toml")) return readToml(text, file);
   const documents = parseYaml(text, { file, isSource: true }).map((document) => toData(document, asText));
   return documents.length > 1 ? documents : (documents[0] ?? null);
@@ -49,6 +50,14 @@ function toData(node: ConfigNode, asText: boolean): InlineValue {
   // `Float` keeps `1.0` and `1e3` from being printed as integers.
   if (typeof node.value === "number" && /^[-+]?\d*[.eE]/.test(node.text)) return new Float(node.value);
   return node.value;
+}
+
+function readDotenv(text: string, file: string): InlineValue {
+  const invisible = findInvisibleInEnv(text);
+  if (invisible === undefined) return parseEnv(text);
+
+  const line = text.slice(0, invisible.offset).split("\n").length;
+  throw invalid(file, `${invisible.reason} on line ${line}`, invisible.hint);
 }
 
 function readToml(text: string, file: string): InlineValue {

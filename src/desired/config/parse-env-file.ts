@@ -1,8 +1,12 @@
 /** Files with one variable on each line, as talhelper and `op run` read them. */
 
+import { findInvisibleInEnv, type InvisibleCharacter } from "../../talos/tree/find-invisible.ts";
+
 export interface EnvLine {
-  /** Undefined if the line isn't a variable, or if the values have exceeded `maxLength`. */
+  /** Undefined if the line isn't a variable or has `invisible`, or if the values have exceeded `maxLength`. */
   readonly name: string | undefined;
+  /** A character that would become part of the name, or of a value without quotes. */
+  readonly invisible?: InvisibleCharacter;
   readonly text: string;
   /** The text is a reference to 1Password. */
   readonly isReference?: boolean;
@@ -40,6 +44,9 @@ export function parseEnvFile(source: string): readonly EnvLine[] {
     if (ignoredLine.test(lineText)) return [];
 
     const [, name, singleQuoted, doubleQuoted, bare] = assignment.exec(lineText) ?? [];
+    const invisible = findInvisibleInEnv(name === undefined ? lineText : (bare ?? ""));
+    if (invisible) return { name: undefined, invisible, text: "", line: index + 1 };
+
     const expandable = doubleQuoted ?? bare ?? "";
     if (isForOp && usesShell(expandable)) return [];
 

@@ -22,6 +22,12 @@ const invisibleInIndent = new RegExp(`^ *${invisible.source}`, "mu");
 /** Between two words, another kind of space is just text, as in "10 km". */
 const invisibleInPlain = new RegExp(`(?!(?<=[\\p{L}\\p{N}])\\p{Zs}[\\p{L}\\p{N}])${invisible.source}`, "u");
 
+/** A Markdown code fence. A rendered page hides it, but it comes along when the page's source is copied. */
+const fence = /^(?:```|~~~)/m;
+
+/** Matches a quoted value or a comment in an env file, or else captures an invisible character. */
+const invisibleInEnv = new RegExp(`"[^"]*"|'[^']*'|(?<=^|[ \\t])#.*|(${invisibleInPlain.source})`, "gmu");
+
 /** What to look for in the tokens that may contain invisible characters. */
 const patterns: ReadonlyMap<string | null, RegExp | undefined> = new Map([
   ["plain", invisibleInPlain],
@@ -44,17 +50,28 @@ const names: Readonly<Record<string, string>> = {
  *
  * For example, a no-break space in an indent becomes part of the key, and one before `#` makes the comment part of the
  * value. Quoted values can contain any character, and so can a block text after its indent.
+ *
+ * It also finds a Markdown code fence around the text.
  */
 export function findInvisible(text: string): InvisibleCharacter | undefined {
-  if (!invisible.test(text)) return undefined;
+  if (!invisible.test(text) && !fence.test(text)) return undefined;
 
   for (const { type, source, offset } of listTokens(text)) {
+    const isFence = type === "plain" && source.search(fence) === 0 && (offset === 0 || text[offset - 1] === "\n");
+    if (isFence) return { reason: "it contains a Markdown code fence", hint: "Remove the fence's lines.", offset };
+
     const pattern = patterns.has(type) ? patterns.get(type) : invisible;
     const match = pattern?.exec(source);
     // Each pattern ends with the character.
     if (match) return describe(text, offset + match.index + match[0].length - 1);
   }
   return undefined;
+}
+
+/** Finds the first invisible character in an env file that is neither in quotes nor in a comment. */
+export function findInvisibleInEnv(text: string): InvisibleCharacter | undefined {
+  const match = text.matchAll(invisibleInEnv).find(([, character]) => character !== undefined);
+  return match && describe(text, match.index);
 }
 
 /** Splits YAML into tokens. It builds no tree, so it also works for text that is invalid or too large to parse. */
