@@ -1,6 +1,7 @@
 /** How close a rollout comes to the shortest schedule, if its nodes need different times. The clock is virtual. */
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
+import { sampler } from "../test/support/sample.ts";
 import { nodesOf } from "../test/support/world/large-cluster.ts";
 import { nextImage, operateScene } from "../test/support/world/operate-scene.ts";
 import { report } from "./measure.ts";
@@ -47,7 +48,7 @@ async function compare(seed: number): Promise<boolean> {
 /** Draws each node's whole time. The sum of four even draws is close to a normal distribution. */
 function drawSeconds(seed: number): readonly number[] {
   const draws = fc.array(fc.integer({ min: -1000, max: 1000 }), { minLength: 4, maxLength: 4 });
-  const offsets = fc.sample(draws, { seed, numRuns: size, unbiased: true }).map(sum);
+  const offsets = Array.from({ length: size }, sampler(draws, seed)).map(sum);
   const spread = Math.sqrt(sum(offsets.map((offset) => offset ** 2)) / size);
   return offsets.map((offset) => Math.max(fixedSeconds + 10, meanSeconds * (1 + (deviation * offset) / spread)));
 }
@@ -88,7 +89,7 @@ function withoutDelay(workers: readonly number[]): number {
 /** Batches of 1, 2, 4, 8 and then `maxUnavailable` workers. Each one waits for its slowest node. */
 function inBatches(workers: readonly number[]): number {
   let seconds = 0;
-  for (let done = 0; done < workers.length; ) {
+  for (let done = 0; done < workers.length;) {
     const batch = workers.slice(done, done + Math.min(maxUnavailable, done + 1));
     seconds += Math.max(...batch);
     done += batch.length;

@@ -69,7 +69,7 @@ async function bundle(name: BundleName, entries: Readonly<Record<string, string>
   return { name, files: files.length, bytes: files.reduce((sum, { text }) => sum + text.length, 0), inputs };
 }
 
-/** CommonJS, because Node.js 20 and 22 warn when they `require` an ES module. */
+/** CommonJS, because the stand-ins load these files with `require`. */
 const libraryOptions = {
   format: "cjs",
   outExtension: { ".js": ".cjs" },
@@ -153,8 +153,8 @@ export const buildOptions = {
   plugins: [requiredBuiltins, omittedPackages],
   format: "esm",
   platform: "node",
-  // The oldest version that the CLI and the bot run on.
-  target: "node20.19",
+  // GitHub's runner has no newer version for actions.
+  target: "node24",
   // Users can audit the code that they run, and stack traces need no source map.
   minify: false,
   legalComments: "none",

@@ -18,12 +18,8 @@ interface Installer {
 }
 
 const installers: readonly Installer[] = [
-  {
-    source: "conda",
-    probe: ["micromamba", "--version"],
-    need: "micromamba on the PATH. See https://mamba.readthedocs.io/en/latest/installation/micromamba-installation.html",
-    install: installFromConda,
-  },
+  condaInstaller("conda"),
+  condaInstaller("runner"),
   {
     source: "debian",
     probe: ["apt-get", "--version"],
@@ -53,7 +49,8 @@ const browser = {
 const lacksBrowser = findBrowser() === undefined;
 const pending = installers.filter(({ source }) => !isInstalled(source));
 const unmet = [...pending, namespaces, ...(lacksBrowser ? [browser] : [])].filter(({ probe }) => !succeeds(probe));
-if (unmet.length > 0) fail(`The tests with real programs need:\n${unmet.map(({ need }) => `- ${need}`).join("\n")}`);
+const needs = new Set(unmet.map(({ need }) => `- ${need}`));
+if (needs.size > 0) fail(`The tests with real programs need:\n${[...needs].join("\n")}`);
 
 for (const { source, install } of pending) {
   console.log(`Installing ${packages[source].join(", ")}`);
@@ -72,10 +69,17 @@ function isInstalled(source: Installer["source"]): boolean {
   return existsSync(receipt) && readFileSync(receipt, "utf8") === packages[source].join("\n");
 }
 
-function installFromConda(folder: string): void {
-  const verb = existsSync(join(folder, "conda-meta")) ? "install" : "create";
-  const options = ["--yes", "--quiet", "--prefix", folder, "--override-channels", "--channel", "conda-forge"];
-  run(["micromamba", verb, ...options, ...packages.conda]);
+function condaInstaller(source: "conda" | "runner"): Installer {
+  return {
+    source,
+    probe: ["micromamba", "--version"],
+    need: "micromamba on the PATH. See https://mamba.readthedocs.io/en/latest/installation/micromamba-installation.html",
+    install(folder) {
+      const verb = existsSync(join(folder, "conda-meta")) ? "install" : "create";
+      const options = ["--yes", "--quiet", "--prefix", folder, "--override-channels", "--channel", "conda-forge"];
+      run(["micromamba", verb, ...options, ...packages[source]]);
+    },
+  };
 }
 
 /** Uses package lists of its own, because the machine's may be empty or old, and only root can update those. */

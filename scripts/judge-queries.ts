@@ -6,7 +6,7 @@
  */
 import { readFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
-import ts from "typescript";
+import ts from "@typescript/typescript6";
 import type { GitHub, GitHubClient } from "../src/adapters/github/connect-github.ts";
 import { judgeQuery } from "./judge-query.ts";
 

@@ -9,7 +9,8 @@ import {
 } from "graphql";
 
 // The package has no type for its introspection result.
-const github = buildClientSchema(schema.json as IntrospectionQuery);
+// GitHub's schema deprecates fields that their interfaces don't, which the specification forbids.
+const github = buildClientSchema(schema.json as IntrospectionQuery, { assumeValid: true });
 
 /** Lists where a GraphQL query or mutation, or its variables, differ from GitHub's published schema. */
 export function judgeQuery(text: string, variables: Readonly<Record<string, unknown>> = {}): string[] {

@@ -1,8 +1,8 @@
 #!/usr/bin/env node
 /** The bot's entry point. */
-import { prepareNode } from "./shared/prepare-node.ts";
+import { checkNodeVersion } from "./shared/check-node-version.ts";
 
-if (await prepareNode("talos-chatops-bot")) {
+if (checkNodeVersion("talos-chatops-bot")) {
   // Import the bot only after the version check, because an older Node.js can't parse its code.
   const { main } = await import("./bot/main.ts");
   await main();

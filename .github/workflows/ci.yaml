@@ -38,7 +38,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          node-version: 24
+          node-version: 26
           # A release trusts this job's check of dist/, so it restores nothing from other runs.
           package-manager-cache: false
       # `npm run test:real` installs its programs with micromamba, and runs kubelets in a user namespace.
@@ -63,19 +63,3 @@ jobs:
       - env:
           RESULT: ${{ needs.stages.result }}
         run: test "$RESULT" = success
-
-  cli-on-older-node:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 10
-    strategy:
-      matrix:
-        node: ["20.19.0", "20", "22.12.0", "22"]
-    steps:
-      - uses: actions/checkout@9c091bb21b7c1c1d1991bb908d89e4e9dddfe3e0 # v7.0.0
-        with:
-          persist-credentials: false
-      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
-        with:
-          node-version: ${{ matrix.node }}
-      # This test runs the CLI and the bot with each Node.js on the PATH.
-      - run: npm ci && npm run test:journeys -- test/release/package.test.ts

@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import ts from "typescript";
+import ts from "@typescript/typescript6";
 
 /** Lists the conditions in a file that lead to a new error, as Stryker's ranges: `file:line:column-line:column`. */
 export function findGuards(file: string): string[] {

@@ -5,8 +5,7 @@
  */
 
 export type Translation =
-  | { readonly kind: "command"; readonly words: readonly string[] }
-  | { readonly kind: "none"; readonly hint: string };
+  { readonly kind: "command"; readonly words: readonly string[] } | { readonly kind: "none"; readonly hint: string };
 
 /** The equivalent command and flags for each recipe that takes a node. */
 const nodeRecipes: ReadonlyMap<string, readonly [string, ...string[]]> = new Map([

@@ -8,6 +8,5 @@ import { isAbsolute, join } from "node:path";
 export function useCompileCache(): void {
   const { XDG_CACHE_HOME, LOCALAPPDATA, HOME = "" } = process.env;
   const folder = XDG_CACHE_HOME || LOCALAPPDATA || join(HOME, ".cache");
-  // Node.js 20 has no compile cache.
-  if (isAbsolute(folder)) enableCompileCache?.(join(folder, "talos-chatops"));
+  if (isAbsolute(folder)) enableCompileCache(join(folder, "talos-chatops"));
 }

@@ -47,10 +47,7 @@ const fileOptions: { readonly [Name in CommandName]?: readonly OptionSpec[] } = 
 };
 
 type SharedName =
-  | (OperationCommand | LockCommand | CredentialCommand)["name"]
-  | "history"
-  | "etcd snapshots"
-  | "download-image";
+  (OperationCommand | LockCommand | CredentialCommand)["name"] | "history" | "etcd snapshots" | "download-image";
 
 const lockModule = () => import("./commands/lock.ts");
 const operation = (name: OperationCommand["name"]) => async (): Promise<CommandModule> => {

@@ -48,8 +48,7 @@ export interface NodeProblem extends Problem {
 }
 
 export type LiveReading =
-  | { readonly kind: "read"; readonly live: LiveNode }
-  | { readonly kind: "problem"; readonly problem: NodeProblem };
+  { readonly kind: "read"; readonly live: LiveNode } | { readonly kind: "problem"; readonly problem: NodeProblem };
 
 export interface LiveNodes {
   read(node: Node, options: { readonly signal: AbortSignal }): Promise<LiveReading>;

@@ -116,8 +116,7 @@ export interface KubernetesScope {
 
 /** `unreachable` means that the API server can't reach the kubelet, or that the request hangs. */
 export type KubeletResponse =
-  | { readonly kind: "read"; readonly text: string }
-  | { readonly kind: "unreachable" | "failed" };
+  { readonly kind: "read"; readonly text: string } | { readonly kind: "unreachable" | "failed" };
 
 export interface KubernetesProbe {
   /** Rejects only if the signal aborts. */

@@ -72,8 +72,7 @@ const excusedBy: Partial<Record<Status, readonly Status[]>> = {
 };
 
 export type Verdict<Item> =
-  | { readonly kind: "needs-you" | "unknown" | "decided"; readonly reason: Item }
-  | { readonly kind: "fine" };
+  { readonly kind: "needs-you" | "unknown" | "decided"; readonly reason: Item } | { readonly kind: "fine" };
 
 /** Decides from all of a cluster's statuses whether action is required, and picks the first item as the reason. */
 export function judgeCluster<Item extends { readonly status: Status }>(items: readonly Item[]): Verdict<Item> {

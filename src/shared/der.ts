@@ -50,7 +50,7 @@ export interface Element {
 /** Splits consecutive encodings. Supports only one-byte tags. */
 export function readElements(bytes: Buffer = Buffer.alloc(0)): readonly Element[] {
   const elements: Element[] = [];
-  for (let at = 0; at + 1 < bytes.length; ) {
+  for (let at = 0; at + 1 < bytes.length;) {
     // A byte below 0x80 is the length. Otherwise it counts the bytes that hold the length: `82 01 00` is 256.
     const lengthByte = bytes[at + 1] ?? 0;
     const extraLengthBytes = lengthByte < 0x80 ? 0 : lengthByte & 0x7f;

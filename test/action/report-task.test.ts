@@ -69,7 +69,7 @@ it.each([
 ])("closeRun() reports the lost plan job of a push $name: $isReported", async ({ settings, isReported }) => {
   const { push, hasPosted } = await startScene(settings);
   const { task, job, site } = push(settings);
-  completeJob(site, addJob(site, { name: "plan", labels: ["talos"], steps: [] }), "failure");
+  completeJob(site, addJob(site, { name: "plan", labels: ["talos"], environment: "", steps: [] }), "failure");
 
   await closeRun(task, job);
 

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { resolvePermissions } from "../../src/chatops/authorize-command.ts";
 import type { CommandName } from "../../src/chatops/command.ts";
@@ -156,8 +156,8 @@ const arbitraryName = fc.constantFrom(...commandTable.filter(isSubjectToRules).m
 const ranks = ["none", "read", "triage", "write", "maintain", "admin"];
 
 describe("permission rules", () => {
-  it("a rule after the one that decides changes nothing", () => {
-    fc.assert(
+  it("a rule after the one that decides changes nothing", async () => {
+    await fc.assert(
       fc.property(
         arbitraryName,
         arbitraryPerson,
@@ -173,8 +173,8 @@ describe("permission rules", () => {
     );
   });
 
-  it("a role below the deciding rule's minimum is never allowed", () => {
-    fc.assert(
+  it("a role below the deciding rule's minimum is never allowed", async () => {
+    await fc.assert(
       fc.property(arbitraryName, arbitraryPerson, arbitraryRules, arbitraryNodes, (name, who, rules, on) => {
         const decision = decidePermission({ name }, who, rules, on);
         const least = rules[(decision.rule ?? 0) - 1]?.role ?? "none";
@@ -183,9 +183,9 @@ describe("permission rules", () => {
     );
   });
 
-  it("more nodes never allow more", () => {
+  it("more nodes never allow more", async () => {
     const mixedNodes = fc.shuffledSubarray(["controlplane" as const, "worker" as const, undefined], { minLength: 2 });
-    fc.assert(
+    await fc.assert(
       fc.property(arbitraryName, arbitraryPerson, arbitraryRules, mixedNodes, (name, who, rules, on) => {
         const all = decidePermission({ name }, who, rules, on).kind;
         const each = on.map((role) => decidePermission({ name }, who, rules, [role]).kind);
@@ -196,9 +196,9 @@ describe("permission rules", () => {
 });
 
 describe("an approval command", () => {
-  it.each(["approve", "reject"] as const)("%s is never allowed by itself, whatever the rules say", (name) => {
+  it.each(["approve", "reject"] as const)("%s is never allowed by itself, whatever the rules say", async (name) => {
     expect(permissionNames).not.toContain(name);
-    fc.assert(
+    await fc.assert(
       fc.property(arbitraryPerson, arbitraryRules, arbitraryNodes, (who, rules, on) => {
         const all: readonly ResolvedRule[] = [
           { commands: [name, "approval"], role: "read" },

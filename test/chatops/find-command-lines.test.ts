@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { findAbortLines, findCommandLines, maxCommands, scanComment } from "../../src/chatops/find-command-lines.ts";
 import { parseCommand } from "../../src/chatops/parse-command.ts";
@@ -257,10 +257,10 @@ describe("findCommandLines()", () => {
     },
   );
 
-  it("finds nothing in a fully quoted comment", () => {
+  it("finds nothing in a fully quoted comment", async () => {
     const markup = fc.constantFrom("\n", "\r", "\n\n", "\n/talos diff", "```", "- ", "    ", "<p>", "</blockquote>");
     const unit = fc.oneof(markup, fc.string({ unit: "grapheme", maxLength: 2 }));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string({ unit }), (body) => {
         const quoted = `${body}\n/talos diff`.split(/\r\n|[\n\r\u2028\u2029]/).map((line) => `> ${line}`);
         expect(findCommandLines(quoted.join("\n"))).toEqual([]);
@@ -312,7 +312,7 @@ describe("scanComment()", () => {
   ])("ignores %j", (comment) => expect(scanComment(comment)).toBeUndefined());
 
   // At this size, a quadratic step takes far longer than a test may.
-  it("reads any comment of the largest size, and takes no command from below other text", () => {
+  it("reads any comment of the largest size, and takes no command from below other text", async () => {
     const unit = fc.string({ unit: fc.constantFrom(...hostileUnits), minLength: 1, maxLength: 3 });
     const starts = ["/talos abort ", "/talos sync\n", "a\n"];
     const examples = starts.flatMap((start) => hostileUnits.map((text): [string, string] => [start, text]));
@@ -321,6 +321,6 @@ describe("scanComment()", () => {
       const { lines = [] } = scanComment(longestComment(start, text, "a`\n\nNo\n/talos unlock")) ?? {};
       expect(lines.map(parseCommand)).not.toContainEqual(parseCommand("unlock"));
     });
-    fc.assert(property, { examples, numRuns: examples.length + 100 });
+    await fc.assert(property, { examples, numRuns: examples.length + 100 });
   });
 });

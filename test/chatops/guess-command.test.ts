@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { commandTable, findCommand, namesOf } from "../../src/chatops/command-table.ts";
 import { labelName } from "../../src/chatops/format-command.ts";
@@ -83,8 +83,8 @@ describe.each(places)("the guess in $place", ({ names, guess }) => {
     expect(harmful).toEqual([]);
   });
 
-  test("is never wider than the command with two typos, and never destructive", () => {
-    fc.assert(
+  test("is never wider than the command with two typos, and never destructive", async () => {
+    await fc.assert(
       fc.property(fc.constantFrom(...names), fc.nat(), fc.nat(), (name, first, second) => {
         const typed = [first, second].reduce((word, pick) => typosOf(word)[pick % typosOf(word).length] ?? "", name);
         fc.pre(!typed.startsWith("-") && !findCommand(typed.split(" ")[0] ?? ""));

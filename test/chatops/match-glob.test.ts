@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { matchGlob } from "../../src/chatops/select-nodes.ts";
 
@@ -15,10 +15,10 @@ it.each([
   expect(matchGlob(glob, name)).toBe(expected);
 });
 
-it("matchGlob() agrees with a regular expression", () => {
+it("matchGlob() agrees with a regular expression", async () => {
   const text = fc.string({ unit: fc.constantFrom("a", "b"), maxLength: 8 });
   const glob = fc.string({ unit: fc.constantFrom("a", "b", "*", "?"), maxLength: 6 });
-  fc.assert(
+  await fc.assert(
     fc.property(glob, text, (pattern, name) => {
       const expression = new RegExp(`^${pattern.replace(/\*+/g, ".*").replaceAll("?", ".")}$`);
       expect(matchGlob(pattern, name)).toBe(expression.test(name));

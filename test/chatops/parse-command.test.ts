@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { commandTable, riskOf } from "../../src/chatops/command-table.ts";
 import { formatCommand } from "../../src/chatops/format-command.ts";
@@ -251,8 +251,8 @@ const nearCommand = fc
 const anyLine = fc.oneof(fc.string({ unit: "binary", maxLength: 200 }), nearCommand);
 
 describe("the command language", () => {
-  it("never throws, and points into the line", () => {
-    fc.assert(
+  it("never throws, and points into the line", async () => {
+    await fc.assert(
       fc.property(anyLine, (line) => {
         const parsed = parseCommand(line);
         const { offset, length } = parsed.kind === "command" ? { offset: 0, length: 0 } : parsed.problem;
@@ -263,8 +263,8 @@ describe("the command language", () => {
     );
   });
 
-  it("reads every command back from its canonical form", () => {
-    fc.assert(
+  it("reads every command back from its canonical form", async () => {
+    await fc.assert(
       fc.property(arbitraryCommand, (command) => {
         expect(parseCommand(formatCommand(command))).toMatchObject({ kind: "command" });
         expect(parseCommand(`/talos ${formatCommand(command)}`)).toHaveProperty("command", command);
@@ -273,9 +273,9 @@ describe("the command language", () => {
     );
   });
 
-  it("has one canonical form for each command", () => {
+  it("has one canonical form for each command", async () => {
     const commands = nearCommand.map(parseCommand).filter((parsed) => parsed.kind !== "problem");
-    fc.assert(
+    await fc.assert(
       fc.property(commands, ({ command }) => {
         const text = formatCommand(command);
         const again = parseCommand(text);
@@ -290,9 +290,9 @@ describe("a destructive command", () => {
   const nodeCommands = ["replace m1", "reset m1", "reset main/m1", "shutdown m1"];
   const clusterCommands = ["bootstrap", "reset-cluster", "restore latest"];
 
-  it("is never accepted without --confirm, whatever its other flags are", () => {
+  it("is never accepted without --confirm, whatever its other flags are", async () => {
     const destructive = arbitraryCommand.filter(({ name }) => riskOf({ name }) === "destroy");
-    fc.assert(
+    await fc.assert(
       fc.property(destructive, (command) => {
         const line = formatCommand(Object.assign({}, command, { confirm: undefined, dryRun: false }));
         expect(refusalOf(line).problem.code).toBe("confirmation_missing");

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { formatLabel } from "../../playground/demo/format-label.ts";
 import { commandTable, riskOf } from "../../src/chatops/command-table.ts";
@@ -84,8 +84,8 @@ describe("labels as commands", () => {
   );
   const anyLabel = fc.array(parts, { maxLength: 4 }).map((rest) => ["talos", ...rest].join("/"));
 
-  it("never throw, are never destructive, point into the label, and use only label commands", () => {
-    fc.assert(
+  it("never throw, are never destructive, point into the label, and use only label commands", async () => {
+    await fc.assert(
       fc.property(anyLabel, (label) => {
         const parsed = parseLabel(label);
         const problem = parsed?.kind === "problem" ? parsed.problem : { offset: 0, length: 0 };
@@ -99,9 +99,9 @@ describe("labels as commands", () => {
     );
   });
 
-  it("are read back as the command that they were made from", () => {
+  it("are read back as the command that they were made from", async () => {
     const said = arbitraryCommand.map((command) => ({ command, label: formatLabel(command) }));
-    fc.assert(
+    await fc.assert(
       fc.property(
         said.filter(({ label }) => label !== undefined),
         ({ command, label = "" }) => {

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { stringify } from "yaml";
 import { compareSettings } from "../../src/diff/compare-forms.ts";
@@ -50,7 +50,7 @@ const settings = JSON.stringify({
 const parse = (text: string) => parseMachineConfig(text, { file: "base.yaml" });
 
 test("a move by migrate changes nothing, and each document that says more than a default is missed", async () => {
-  const property = fc.asyncProperty(choices, async (chosen) => {
+  const property = fc.property(choices, async (chosen) => {
     const used = sections.flatMap(([kind, path, value, usual], index) => {
       const isDefault = chosen[index] === "default" && usual !== undefined;
       return chosen[index] === "absent" ? [] : { kind, path, value: isDefault ? usual : value, isDefault };

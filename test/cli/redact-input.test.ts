@@ -2,7 +2,7 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { parseAllDocuments, stringify } from "yaml";
 import { callCli } from "../support/call-cli.ts";
@@ -138,7 +138,7 @@ describe("redact", () => {
   it("prints no secret of a config, whatever its wrapper, prefix, colors and encoding", async () => {
     const redact = await openRedact();
     const forms = fc.tuple(oneOf(wrappers), oneOf(prefixes), oneOf(pastedColors));
-    const property = fc.asyncProperty(
+    const property = fc.property(
       oneOf(parts),
       secrets,
       forms,
@@ -159,7 +159,7 @@ describe("redact", () => {
 
   it("prints the same for the output of talosctl, and for any readable encoding, as for the bare config", async () => {
     const redact = await openRedact();
-    const property = fc.asyncProperty(
+    const property = fc.property(
       oneOf(parts),
       fc.tuple(oneOf(equivalents), oneOf(colors)),
       oneOf(encodings),

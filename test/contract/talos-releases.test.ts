@@ -35,8 +35,7 @@ describe("a comparison of a Talos version with a number", () => {
   });
 
   test("is only in releases.ts, and in the marks of the field tables", () => {
-    // shared/prepare-node.ts compares the version of Node.js.
-    const allowed = /^src\/(talos\/(releases|fields\/(\w+-fields|component-types))|shared\/prepare-node)\.ts$/;
+    const allowed = /^src\/talos\/(releases|fields\/(\w+-fields|component-types))\.ts$/;
     const found = globSync("src/**/*.ts")
       .filter((file) => !allowed.test(file))
       .flatMap((file) =>

@@ -2,7 +2,7 @@
 
 import { globSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import ts from "typescript";
+import ts from "@typescript/typescript6";
 import { expect, it } from "vitest";
 import { findSampledFiles, journeyFiles } from "../support/journey-files.ts";
 import { textsIn } from "../support/source-texts.ts";

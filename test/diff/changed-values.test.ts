@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { configChanges, isRevert, revertedConfig, withChanges } from "../../src/diff/changed-values.ts";
 import { compareConfigs } from "../../src/diff/compare-configs.ts";
@@ -25,8 +25,8 @@ const values = some({
   link: some({ mtu: fc.constantFrom(1500, 9000), up: fc.constant(true) }),
 });
 
-it("revertedConfig() gives the previous config, without what else the commit changes", () => {
-  fc.assert(
+it("revertedConfig() gives the previous config, without what else the commit changes", async () => {
+  await fc.assert(
     fc.property(values, values, (before, after) => {
       const [previous, bad] = [configOf(before), configOf(after)];
       const failed = withChanges([], configChanges(previous, bad));

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { compareConfigs } from "../../src/diff/compare-configs.ts";
 import { type ConfigNode, formatPath } from "../../src/talos/tree/config-node.ts";
@@ -256,12 +256,12 @@ describe("compareConfigs()", () => {
     expect(keys("live")).toEqual(["b", "a", "z"]);
   });
 
-  it("finds nothing between a config and itself, whatever its shape", () => {
+  it("finds nothing between a config and itself, whatever its shape", async () => {
     const leaf = fc.oneof(fc.string(), fc.integer(), fc.boolean(), fc.constant(null));
     const { tree } = fc.letrec((tie) => ({
       tree: fc.oneof({ depthSize: "small" }, leaf, fc.array(tie("tree")), fc.dictionary(fc.string(), tie("tree"))),
     }));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.dictionary(fc.string(), tree), (value) => {
         const text = JSON.stringify({ machine: value });
         expect(changes(text, text)).toEqual([]);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { encodeConfig } from "../../simulators/talos/state/encode-config.ts";
 import { readConfig } from "../../simulators/talos/state/parse-config.ts";
@@ -109,12 +109,12 @@ const zeros: Partial<Record<Field["kind"], string>> = {
 describe.each([...documentFields])("compareConfigs() on %s", (kind, field) => {
   const document = (yaml: string) => (kind === "v1alpha1" ? yaml : yaml.replace("{", `{ kind: ${kind},`));
 
-  test("finds no change after talosctl rewrites a config", () => {
+  test("finds no change after talosctl rewrites a config", async () => {
     const law = fc.property(arbitrary(field), ([written, rewritten]) => {
       const live = encodeConfig(readConfig(Buffer.from(document(rewritten))));
       expect(compareConfigs(parse(document(written)), parse(live))).toEqual([]);
     });
-    fc.assert(law, { numRuns: 10 });
+    await fc.assert(law, { numRuns: 10 });
   });
 
   test("finds every change of a single field", () => {

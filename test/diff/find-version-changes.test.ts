@@ -1,5 +1,5 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: the texts are shell scripts and Terraform
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { findVersionChanges } from "../../src/diff/files/find-version-changes.ts";
 
@@ -106,9 +106,9 @@ describe("findVersionChanges()", () => {
     ]);
   });
 
-  test("finds nothing if the lines only move", () => {
+  test("finds nothing if the lines only move", async () => {
     const lines = fc.array(fc.nat(20).map((patch) => `talos_version = "v1.13.${patch}"`));
-    fc.assert(
+    await fc.assert(
       fc.property(lines, (all) => {
         expect(findVersionChanges("a.tf", all.join("\n"), all.toReversed().join("\n"))).toEqual([]);
       }),

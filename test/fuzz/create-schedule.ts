@@ -1,7 +1,7 @@
 /** Turns a seed into a command and everything that goes wrong while it runs. */
-import fc from "fast-check";
+import * as fc from "fast-check";
+import { sample, sometimes } from "../support/sample.ts";
 import type { Fault } from "../support/world/world.ts";
-import { sample, sometimes } from "./sample.ts";
 import {
   batchScenarios,
   rivalScenarios,

@@ -1,8 +1,8 @@
 /** Turns a seed into a good change, and the ordinary troubles of the cluster that gets it. */
-import fc from "fast-check";
+import * as fc from "fast-check";
+import { sample, sometimes } from "../support/sample.ts";
 import type { SceneOptions } from "../support/world/operate-scene.ts";
 import { needsNoReboot, needsReboot, syncing } from "../support/world/sync-configs.ts";
-import { sample, sometimes } from "./sample.ts";
 
 export type UntidySchedule = ReturnType<typeof createUntidySchedule>;
 

@@ -4,10 +4,11 @@
  */
 
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Defect, Part } from "../../simulators/defects.ts";
 import type { OperationProgress } from "../../src/operations/state/operation.ts";
 import { UserError } from "../../src/shared/errors.ts";
+import { sample, sometimes } from "../support/sample.ts";
 import type { Skill } from "../support/world/node-work.ts";
 import { operateScene, type Scene } from "../support/world/operate-scene.ts";
 import { needsNoReboot, needsReboot, syncing } from "../support/world/sync-configs.ts";
@@ -17,7 +18,6 @@ import { followHints } from "./follow-hints.ts";
 import { checkReports } from "./report-laws.ts";
 import { runLastingHarm } from "./run-lasting-harm.ts";
 import type { ScheduleResult } from "./run-schedule.ts";
-import { sample, sometimes } from "./sample.ts";
 import { createPool, type Pool, poolOptions, setUpPool } from "./worker-pool.ts";
 
 const hasConfig = (text: string) => (one: WorldNode) => Buffer.from(one.config).includes(text);

@@ -1,5 +1,6 @@
 /** Random merges, bad changes, kills and scheduled runs for a chain of three clusters. */
-import fc from "fast-check";
+import * as fc from "fast-check";
+import { sample } from "../support/sample.ts";
 import { createFleet, type Fleet } from "../support/world/fleet.ts";
 import type { MergeScene } from "../support/world/merge-scene.ts";
 
@@ -35,8 +36,7 @@ interface Model {
 
 /** Checks that no cluster is ever ahead of the one before it, and that all catch up. */
 export async function runFleetSchedule(seed: number) {
-  const [schedule] = fc.sample(schedules, { seed, numRuns: 1, unbiased: true });
-  if (schedule === undefined) throw new Error("fast-check returned no sample");
+  const schedule = sample(schedules, seed);
   const fleet = await createFleet<string>({
     lab: {},
     staging: { after: ["lab"], soakSeconds: schedule.soakSeconds[0] },

@@ -1,14 +1,14 @@
 /** Merges a change whose harm shows only after the first node, and follows the hints. The revert may be interrupted. */
 
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
+import { sample, sometimes } from "../support/sample.ts";
 import { inspect } from "../support/world/inspect.ts";
 import { hasChange, lacking, nodesNamed } from "../support/world/lacking.ts";
 import { breakVolumes, findVictim, jumboFrames, keepMtu } from "../support/world/lasting-harm.ts";
 import { needsNoReboot, syncing } from "../support/world/sync-configs.ts";
 import { followHints } from "./follow-hints.ts";
 import type { ScheduleResult } from "./run-schedule.ts";
-import { sample, sometimes } from "./sample.ts";
 
 const changes = { sysctl: { machine: needsNoReboot }, talos: { talos: "v1.13.9" }, mtu: { documents: jumboFrames } };
 

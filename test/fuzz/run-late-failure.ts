@@ -6,15 +6,15 @@
  */
 
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Part } from "../../simulators/defects.ts";
 import type { OperationProgress } from "../../src/operations/state/operation.ts";
+import { sample } from "../support/sample.ts";
 import { nodesNamed } from "../support/world/lacking.ts";
 import { operateScene } from "../support/world/operate-scene.ts";
 import { needsNoReboot, needsReboot, routingRule, syncing } from "../support/world/sync-configs.ts";
 import { hasPart, type World, type WorldNode } from "../support/world/world.ts";
 import type { ScheduleResult } from "./run-schedule.ts";
-import { sample } from "./sample.ts";
 
 const changes = {
   config: { desired: { machine: needsNoReboot }, mark: "max_map_count" },

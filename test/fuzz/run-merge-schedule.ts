@@ -1,10 +1,11 @@
 /** Random merges, pushes, kills and window edges. The invariants are the rules in docs/guides/sync.md, and a true dashboard. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { readBranchState } from "../../src/action/command/read-sync-state.ts";
 import { hasConfigs } from "../../src/desired/cluster/require-configs.ts";
 import { cancelOpenPush } from "../../src/operations/on-merge/on-merge.ts";
 import { transitionStatus } from "../../src/operations/state/operation-status.ts";
+import { sample } from "../support/sample.ts";
 import { type MergeScene, mergeScene, type Shown, type Values } from "../support/world/merge-scene.ts";
 import type { SceneOptions } from "../support/world/operate-scene.ts";
 import { readDashboard } from "../support/world/read-dashboard.ts";
@@ -116,8 +117,7 @@ export const runSoloSchedule = (seed: number) =>
   runMergeSchedule(seed, soloEvents, { settings: "    approvals: { change: none }\n" });
 
 export async function runMergeSchedule(seed: number, events = allEvents, options: SceneOptions = {}) {
-  const [sampled] = fc.sample(schedules(events), { seed, numRuns: 1, unbiased: true });
-  if (sampled === undefined) throw new Error("fast-check returned no sample");
+  const sampled = sample(schedules(events), seed);
   const model = await createModel(sampled, options);
   const { world, pulls, pushes } = model.scene;
   for (const event of sampled.events) {

@@ -3,17 +3,17 @@
  * This file adds: no lost quorum, nothing overwritten that the approved plan didn't name, and no false success.
  */
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { errorsOf } from "../../src/health/gate.ts";
 import type { OperationProgress } from "../../src/operations/state/operation.ts";
 import { UserError } from "../../src/shared/errors.ts";
+import { sample, sometimes } from "../support/sample.ts";
 import { clusterToRecover, type RecoveryOptions } from "../support/world/cluster-to-recover.ts";
 import type { RunOptions, Scene } from "../support/world/operate-scene.ts";
 import type { Fault, World } from "../support/world/world.ts";
 import { type ProcessFaults, processFaults } from "./create-schedule.ts";
 import { injectFaults } from "./inject-faults.ts";
 import type { ScheduleResult } from "./run-schedule.ts";
-import { sample, sometimes } from "./sample.ts";
 
 const restore = "restore latest --confirm main";
 const scenarios: readonly (RecoveryOptions & { readonly command: string })[] = [

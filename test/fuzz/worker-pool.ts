@@ -1,8 +1,8 @@
 /** Many workers that change in batches, for the schedules of faults and of bad changes. */
-import fc from "fast-check";
+import * as fc from "fast-check";
+import { sample, sometimes } from "../support/sample.ts";
 import type { SceneOptions } from "../support/world/operate-scene.ts";
 import type { Process, World } from "../support/world/world.ts";
-import { sample, sometimes } from "./sample.ts";
 
 export type Pool = ReturnType<typeof createPool>;
 

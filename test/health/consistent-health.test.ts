@@ -1,6 +1,6 @@
 /** No view calls a node healthy while another one names a fault on it. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { assessAvailability } from "../../src/health/assess-availability.ts";
 import { composeNodes } from "../../src/report/dashboard/compose-nodes.ts";
@@ -84,7 +84,7 @@ async function askViews(scene: Scene) {
 }
 
 it("status, health, the dashboard, the plan and the phone agree on any faults", async () => {
-  const property = fc.asyncProperty(fc.array(placed, { maxLength: 3 }), async (chosen) => {
+  const property = fc.property(fc.array(placed, { maxLength: 3 }), async (chosen) => {
     const scene = await operateScene(syncing({}, {}));
     const { world } = scene;
     world.work.addNetworkAgent();

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { gateNode } from "../../src/health/gates/gate-node.ts";
 import type { EtcdFacts } from "../../src/health/observation.ts";
@@ -407,8 +407,8 @@ describe("gateNode() for every cluster", () => {
     }),
   );
 
-  test("takes a control plane node down only if the quorum survives", () => {
-    fc.assert(
+  test("takes a control plane node down only if the quorum survives", async () => {
+    await fc.assert(
       fc.property(clusters, ({ all, index, kind, leavesEtcd, ...consents }) => {
         const { names, members, isUp, observation } = clusterOf(all);
         const name = names[index] ?? "";
@@ -425,8 +425,8 @@ describe("gateNode() for every cluster", () => {
     );
   });
 
-  test("refuses the other two control plane nodes while one is down", () => {
-    fc.assert(
+  test("refuses the other two control plane nodes while one is down", async () => {
+    await fc.assert(
       fc.property(
         fates.filter((fate) => fate !== "healthy"),
         fc.constantFrom(...three),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { gateOperation } from "../../src/health/gates/gate-operation.ts";
 import type { OperationIntent } from "../../src/health/intent.ts";
@@ -77,7 +77,7 @@ describe("gateOperation()", () => {
     ]);
   });
 
-  test("never throws, and names a node only where the finding is about one", () => {
+  test("never throws, and names a node only where the finding is about one", async () => {
     const names = fc.subarray([...five, "talos-w01", "talos-w02"], { minLength: 1 });
     const arbitrary = fc.record({
       names,
@@ -97,7 +97,7 @@ describe("gateOperation()", () => {
       leavesEtcd: fc.boolean(),
       staysAway: fc.boolean(),
     } as const);
-    fc.assert(
+    await fc.assert(
       fc.property(arbitrary, ({ names: all, chosen, away, kind, version, ...planned }) => {
         const readings = Object.fromEntries(away.map((name) => [name, silent]));
         const nodes = chosen.map((name) => nodeIntent(name, { ...planned, target: { version, image: "installer" } }));

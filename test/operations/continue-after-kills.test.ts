@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { sampleRange, sampleRuns } from "../support/sample-in-fast-run.ts";
 import { nextImage, operateScene, type Scene } from "../support/world/operate-scene.ts";
@@ -53,7 +53,7 @@ describe("continueOperation() after a run that was killed", () => {
     const kills = fc.array(fc.record({ at: fc.integer({ min: 3, max: 40 }), after: fc.boolean() }), { maxLength: 4 });
     const leader = fc.constantFrom("m1", "m2", "m3");
     await fc.assert(
-      fc.asyncProperty(faults, kills, leader, async (broken, deaths, first) => {
+      fc.property(faults, kills, leader, async (broken, deaths, first) => {
         const scene = await operateScene({ faults: broken, leader: first });
         let result = await scene.operate(upgrade, { process: scene.world.process("run", deaths[0]) });
         const later = [...deaths.slice(1), undefined, undefined, undefined, undefined];

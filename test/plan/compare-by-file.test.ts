@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { RepositoryFiles } from "../../src/desired/cluster/repository-files.ts";
 import { pairClusters } from "../../src/desired/settings/pair-clusters.ts";
@@ -351,7 +351,7 @@ describe("no secret survives in the diff of a file", () => {
       }
     };
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         word,
         word.map((other) => `${other}z`),
         survives,

@@ -1,7 +1,7 @@
 /** Docker Compose reads deploy/compose with the command that `setup` prints. That needs no Docker. */
 import { expect, test } from "vitest";
 import { cloneExample } from "../support/clone-for-setup.ts";
-import { runScript } from "../support/installed-programs.ts";
+import { runScript } from "../support/run-script.ts";
 
 test.each([
   { flags: "--bot new --compose", names: ["bot", "runner"] },

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { UserError } from "../../src/shared/errors.ts";
 import { definitions, environment, table } from "../desired/templates/jinja/conformance-table.ts";
@@ -50,7 +50,7 @@ test.for([
   "renderTemplate() agrees with minijinja on generated templates with $changes",
   async ({ seed, changes }) => {
     const settings = { ...plainSettings, ...changes };
-    const templates = fc.sample(generatedTemplate, { numRuns: 1000, seed });
+    const templates = await fc.sample(generatedTemplate, { numRuns: 1000, seed });
 
     const { differences, refused } = await compare(
       templates.map((template) => ({ template, settings, environment, definitions })),

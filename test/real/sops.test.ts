@@ -1,6 +1,6 @@
 /** sops encrypts and decrypts each file. We must read the same values from it. */
 import { globSync, readFileSync } from "node:fs";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { decryptSops } from "../../src/desired/sops/decrypt-sops.ts";
 import { parseSopsFile } from "../../src/desired/sops/sops-file.ts";
@@ -74,7 +74,7 @@ test("decryptSops() agrees with sops on awkward keys and texts", async () => {
   const { file, recipient } = await generateAgeKey();
   // sops can't read these back itself.
   const text = awkwardText.filter((one) => one !== "<<" && !(/^\s/.test(one) && one.includes("\n")));
-  const entries = fc.sample(fc.tuple(text, text), { numRuns: 300, seed: 1 });
+  const entries = await fc.sample(fc.tuple(text, text), { numRuns: 300, seed: 1 });
   const maps = entries.map(([key, value]) => `{${quoteInAscii(key)}: ${quoteInAscii(value)}}`).join(", ");
 
   const encrypted = await encrypt(`secret: [${maps}]\nopen_unencrypted: [${maps}]\n`, ["--age", recipient]);

@@ -1,7 +1,7 @@
 /** talosctl judges how we validate, merge and write configs. */
 import { globSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { parse, stringify } from "yaml";
 import { compareConfigs } from "../../src/diff/compare-configs.ts";
@@ -73,7 +73,7 @@ test.for([
 );
 
 test("talosctl reads every text as encodeMachineConfig() meant it", async () => {
-  const texts = fc.sample(awkwardText, { numRuns: 500, seed: 3 });
+  const texts = await fc.sample(awkwardText, { numRuns: 500, seed: 3 });
   const entries = texts.map((text, index) => `    key${index}: ${quoteInAscii(text)}\n`);
   const escaped = `version: v1alpha1\nmachine:\n  sysctls:\n${entries.join("")}`;
 

@@ -1,31 +1,26 @@
-/** The npm package, installed in an empty folder and used with each Node.js on the PATH. */
+/** The npm package, installed in an empty folder. */
 
-import { spawn, spawnSync } from "node:child_process";
+import { spawn } from "node:child_process";
 import { cp, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { delimiter, dirname, join, resolve } from "node:path";
-import { build } from "esbuild";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { parse } from "yaml";
 import packageJson from "../../package.json" with { type: "json" };
 import lockFile from "../../package-lock.json" with { type: "json" };
 import { startExampleCluster } from "../../playground/example-cluster.ts";
-import { buildOptions } from "../../scripts/bundles.ts";
 import { loopbackFlag } from "../../simulators/process/spawn-node.ts";
 import { bundles } from "../support/bundles.ts";
 import { cloneExample, cloneForSetup } from "../support/clone-for-setup.ts";
 import { exampleRepository } from "../support/example-repository.ts";
 import { calm, startTestGitHub } from "../support/github.ts";
-import { findPrograms, runScript } from "../support/installed-programs.ts";
 import { readFolder } from "../support/render-repository.ts";
+import { runScript } from "../support/run-script.ts";
 import { temporaryFolder } from "../support/temporary-folder.ts";
 import { watchCluster } from "../support/watch-cluster.ts";
 
 const folder = await mkdtemp(join(tmpdir(), "talos-chatops-"));
 const modules = join(folder, "empty/node_modules");
-const nodes = findPrograms("node")
-  .map((node) => ({ node, version: String(spawnSync(node, ["--version"]).stdout).trim() }))
-  .filter(({ version }) => /^v(20\.(19|2\d)|22\.(1[2-9]|[2-9]\d)|(2[4-9]|[3-9]\d)\.\d+)\./.test(version));
 const quiet = (code: number, text: string) => ({ code, stdout: expect.stringContaining(text), stderr: "" });
 
 beforeAll(async () => {
@@ -84,11 +79,11 @@ describe("the npm package", () => {
     expect(await runScript(`.bin/${name} --version`, modules, { HOME: folder })).toEqual(quiet(0, packageJson.version));
   });
 
-  test.each(nodes)("starts the bot on $version, as setup prints it and without an argument", async ({ node }) => {
+  test("starts the bot as setup prints it, and without an argument", async () => {
     const { setup, merge, root, environment } = await cloneExample();
     await setup("--bot new --yes");
     merge();
-    const variables = { ...environment, PATH: [dirname(node), process.env["PATH"]].join(delimiter) };
+    const variables = { ...environment, PATH: [dirname(process.execPath), process.env["PATH"]].join(delimiter) };
     const { stdout } = await runScript(`${modules}/.bin/talos-chatops setup --yes`, root, variables);
     const printed = stdout.split("\n").find((line) => line.includes("dist/bot/index.mjs"));
     expect(printed).toContain(modules);
@@ -103,19 +98,11 @@ describe("the npm package", () => {
       await expect.poll(() => log).toContain('"repository":"acme/lab"');
     }
   });
-
-  // The compiler refuses language features after ES2024, but it knows all of Node.js 24.
-  test.each(["cli", "bot"])("has a %s that calls nothing that is known to be missing in Node.js 20", (name) => {
-    const missing =
-      /Array\.fromAsync|Promise\.try|RegExp\.escape|Error\.isError|\bnew (\w*DisposableStack|URLPattern|WebSocket)\b|\.(glob|globSync|getCACertificates|findPackageJSON|zstd\w+|isSubsetOf|isDisjointFrom)\)?\(|import\.meta\.main/g;
-    const sources = Object.values(readFolder(join(modules, "talos-chatops/dist", name)));
-    expect(sources.flatMap((source) => source.match(missing) ?? [])).toEqual([]);
-  });
 });
 
-describe.each(nodes)("the installed CLI on Node.js $version", ({ node }) => {
+describe("the installed CLI", () => {
   const cli = (line: string, root: string, variables = {}) =>
-    runScript(`"${node}" "${loopbackFlag}" "${modules}/.bin/talos-chatops" ${line}`, root, variables);
+    runScript(`"${process.execPath}" "${loopbackFlag}" "${modules}/.bin/talos-chatops" ${line}`, root, variables);
 
   test("renders Jinja templates", async () => {
     const { root } = await exampleRepository("talos-v1.11");
@@ -156,27 +143,5 @@ describe.each(nodes)("the installed CLI on Node.js $version", ({ node }) => {
     const line = "setup --runner none --yes --action tools/talos-chatops@main";
     expect(await cli(line, root, { GITHUB_API_URL, GITHUB_TOKEN })).toMatchObject({ code: 0 });
     expect(merge()[".github/workflows/talos-diff.yaml"]).toContain("uses: tools/talos-chatops@");
-  });
-
-  test("doesn't warn of many listeners on one abort signal", async () => {
-    const contents = `import { supportOlderNode } from "./src/shared/older-node.ts";
-      supportOlderNode();
-      const { signal } = new AbortController();
-      for (let count = 0; count < 50; count++) signal.addEventListener("abort", () => {});
-      console.log("listening");`;
-    const outdir = await temporaryFolder();
-    await build({ ...buildOptions, stdin: { contents, resolveDir: "." }, outdir });
-    expect(await runScript(`"${node}" stdin.mjs`, outdir)).toEqual(quiet(0, "listening"));
-  });
-
-  test("keeps a combined timeout through a garbage collection", async () => {
-    const contents = `import { supportOlderNode } from "./src/shared/older-node.ts";
-      supportOlderNode();
-      AbortSignal.any([AbortSignal.any([AbortSignal.timeout(50)])]).onabort = () => console.log("aborted");
-      setImmediate(gc);
-      setTimeout(() => {}, 50);`;
-    const outdir = await temporaryFolder();
-    await build({ ...buildOptions, stdin: { contents, resolveDir: "." }, outdir });
-    expect(await runScript(`"${node}" --expose-gc stdin.mjs`, outdir)).toEqual(quiet(0, "aborted"));
   });
 });

@@ -1,7 +1,7 @@
 /** Runs the scripts of the release workflow with the real git. */
 import { describe, expect, test } from "vitest";
-import { runScript } from "../support/installed-programs.ts";
 import { readWorkflow, scriptOf } from "../support/own-workflows.ts";
+import { runScript } from "../support/run-script.ts";
 import { temporaryFolder } from "../support/temporary-folder.ts";
 
 const { jobs } = readWorkflow("release");

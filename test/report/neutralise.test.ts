@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import MarkdownIt from "markdown-it";
 import { describe, expect, it } from "vitest";
 import { backticksAround, codeSpan, escapeMarkdown, htmlText } from "../../src/report/text/escape-markdown.ts";
@@ -60,8 +60,8 @@ function seen(html: string): string {
 }
 
 describe("escapeMarkdown()", () => {
-  it("shows any text as it is, with no element but code", () => {
-    fc.assert(
+  it("shows any text as it is, with no element but code", async () => {
+    await fc.assert(
       fc.property(hostileText, (text) => {
         const html = markdown.render(`Start ${escapeMarkdown(text)} end`);
         expect(
@@ -73,8 +73,8 @@ describe("escapeMarkdown()", () => {
     );
   });
 
-  it("creates no mention or issue reference", () => {
-    fc.assert(
+  it("creates no mention or issue reference", async () => {
+    await fc.assert(
       fc.property(hostileText, (text) => {
         const prose = markdown
           .render(escapeMarkdown(text))
@@ -87,8 +87,8 @@ describe("escapeMarkdown()", () => {
 });
 
 describe("codeSpan()", () => {
-  it("shows any text as code and nothing else", () => {
-    fc.assert(
+  it("shows any text as code and nothing else", async () => {
+    await fc.assert(
       fc.property(hostileText, (text) => {
         const span = codeSpan(text);
         fc.pre(span !== "");
@@ -102,8 +102,8 @@ describe("codeSpan()", () => {
 });
 
 describe("htmlText()", () => {
-  it("opens and closes no element", () => {
-    fc.assert(
+  it("opens and closes no element", async () => {
+    await fc.assert(
       fc.property(hostileText, (text) => {
         expect(htmlText(text)).not.toMatch(/[<>"\n]|@\w|#[0-9]/);
       }),
@@ -128,12 +128,12 @@ describe("visibleText()", () => {
 });
 
 describe("logText()", () => {
-  it("is never a command to the runner", () => {
+  it("is never a command to the runner", async () => {
     const line = fc
       .tuple(fc.constantFrom("", "::error::", " ::add-mask::", "::"), hostileText)
       .map((parts) => parts.join(""));
     const log = fc.array(line, { maxLength: 3 }).map((lines) => lines.join("\n"));
-    fc.assert(
+    await fc.assert(
       fc.property(log, (text) => {
         expect(logText(text)).not.toMatch(/^\s*::.*::/m);
         expect(logText(text)).not.toContain("##[");

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { Piece, Wrapper } from "../../src/report/text/pack-pieces.ts";
 import { packPieces } from "../../src/report/text/pack-pieces.ts";
@@ -29,8 +29,8 @@ const pieces: fc.Arbitrary<readonly Piece[]> = fc
   });
 
 describe("packPieces()", () => {
-  it("keeps every piece whole and in order, closes what it opens, and stays within the limits", () => {
-    fc.assert(
+  it("keeps every piece whole and in order, closes what it opens, and stays within the limits", async () => {
+    await fc.assert(
       fc.property(
         pieces,
         fc.integer({ min: 80, max: 200 }),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { compareConfigs } from "../../src/diff/compare-configs.ts";
 import { markPending } from "../../src/diff/mark-pending.ts";
@@ -43,7 +43,7 @@ it("splitPlan() doesn't call a SOPS value pending, because its reference hides a
   expect(split({ nodeLabels: { a: "old" } }, desired, desired).pending).toEqual([]);
 });
 
-it("splitPlan() loses no line, and finds nothing pending if the nodes match the default branch", () => {
+it("splitPlan() loses no line, and finds nothing pending if the nodes match the default branch", async () => {
   const word = fc.constantFrom("a", "b", "c", "d");
   const [map, list] = [fc.dictionary(word, word, { maxKeys: 3 }), fc.array(word, { maxLength: 4 })];
   const machine = fc.record({
@@ -51,7 +51,7 @@ it("splitPlan() loses no line, and finds nothing pending if the nodes match the 
     certSANs: list,
     kubelet: fc.record({ extraArgs: map, clusterDNS: list }),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(machine, machine, machine, (live, base, head) => {
       const { all, own, pending } = split(live, base, head);
       expect(new Set([...own, ...pending])).toEqual(new Set(all));

@@ -4,9 +4,9 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { newestTalos } from "../../src/talos/releases.ts";
 import { parseShard, selectShard } from "../fuzz/interruptions/shard.ts";
-import { runScript } from "../support/installed-programs.ts";
 import { readWorkflow, scriptOf, workflowNames } from "../support/own-workflows.ts";
 import { readFolder } from "../support/render-repository.ts";
+import { runScript } from "../support/run-script.ts";
 import { temporaryFolder } from "../support/temporary-folder.ts";
 
 /** Runs a step with shell functions in place of programs. Returns its exit code, and the files of the runner. */

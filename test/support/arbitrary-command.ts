@@ -1,6 +1,6 @@
 /** Generates valid commands for property tests. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { type Command, stageNames } from "../../src/chatops/command.ts";
 import { commandNames, commandTable } from "../../src/chatops/command-table.ts";
 import { consentReasons } from "../../src/shared/consents.ts";

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { ConfigNode, MapNode, ScalarNode } from "../../src/talos/tree/config-node.ts";
 
 /** Texts that YAML readers disagree on, or that break careless writers. */

@@ -3,7 +3,7 @@
  *
  * `PROPERTY_SEED` selects other cases. The nightly workflow sets it to a new value for each run.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 const seed = Number(process.env["PROPERTY_SEED"] || 1);
 if (!Number.isSafeInteger(seed)) throw new Error("PROPERTY_SEED must be an integer");

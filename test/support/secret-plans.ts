@@ -1,6 +1,6 @@
 /** Generates plans with secrets in all of Talos' secret fields, and in ordinary text. */
 import { createHash } from "node:crypto";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Change, DocumentDiff } from "../../src/diff/node-diff.ts";
 import type { Plan } from "../../src/diff/plan.ts";
 import type { ConfigNode, ConfigPath, MapNode } from "../../src/talos/tree/config-node.ts";

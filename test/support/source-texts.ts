@@ -1,7 +1,7 @@
 /** Reads the texts that a source file can print. */
 
 import { readFileSync } from "node:fs";
-import ts from "typescript";
+import ts from "@typescript/typescript6";
 import { once } from "../../src/shared/memoize.ts";
 
 /** Stands for a value that the code inserts. */

@@ -5,12 +5,7 @@ import { LruMap } from "toad-cache";
 import { stringify } from "yaml";
 
 export type SpecValue =
-  | null
-  | string
-  | number
-  | boolean
-  | readonly SpecValue[]
-  | { readonly [key: string]: SpecValue | undefined };
+  null | string | number | boolean | readonly SpecValue[] | { readonly [key: string]: SpecValue | undefined };
 
 /** How a field is written in protobuf; lists repeat the field. */
 export type FieldKind =

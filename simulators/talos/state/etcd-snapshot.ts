@@ -44,7 +44,7 @@ export function* createDatabase({
   const total = Math.max(head.length, Math.ceil(bytes / pageBytes) * pageBytes);
   yield head;
   const pattern = createPattern();
-  for (let at = head.length; at < total; ) {
+  for (let at = head.length; at < total;) {
     const from = at % patternBytes;
     const length = Math.min(chunkBytes, total - at, patternBytes - from);
     yield pattern.subarray(from, from + length);

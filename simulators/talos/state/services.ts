@@ -1,15 +1,7 @@
 /** The states of a machine's system services. */
 
 export type ServicePhase =
-  | "Initialized"
-  | "Preparing"
-  | "Waiting"
-  | "Running"
-  | "Stopping"
-  | "Finished"
-  | "Failed"
-  | "Skipped"
-  | "Starting";
+  "Initialized" | "Preparing" | "Waiting" | "Running" | "Stopping" | "Finished" | "Failed" | "Skipped" | "Starting";
 
 export interface ServiceState {
   readonly id: string;

@@ -3,8 +3,13 @@ import type { RepositoryClient } from "./create-client.ts";
 import type { GitHubConnection } from "./github-connection.ts";
 import type { Quotas } from "./track-quotas.ts";
 
+type Endpoints =
+  "actions" | "apps" | "checks" | "git" | "issues" | "pulls" | "rateLimit" | "reactions" | "repos" | "teams" | "users";
+
 /** The part of Octokit that @octokit/rest, @actions/github and Probot all provide. */
-export type GitHubClient = Pick<RepositoryClient, "graphql" | "paginate" | "request" | "rest">;
+export interface GitHubClient extends Pick<RepositoryClient, "graphql" | "paginate" | "request"> {
+  readonly rest: Pick<RepositoryClient["rest"], Endpoints>;
+}
 
 /** One repository, accessed with one token. */
 export interface GitHub extends Pick<GitHubConnection, "outlastsOutages"> {

@@ -88,8 +88,7 @@ async function readNames(
 }
 
 type BatchResult =
-  | { readonly kind: "read"; readonly values: unknown }
-  | { readonly kind: "refused"; readonly reason: string };
+  { readonly kind: "read"; readonly values: unknown } | { readonly kind: "refused"; readonly reason: string };
 
 async function getSecretValue(
   service: JsonServiceOptions,

@@ -124,9 +124,9 @@ async function writeChecked(file: FileHandle, request: SnapshotRequest, writing:
   return { ...checked, written };
 }
 
-/** Frees a chunk's buffer unless it is shared. V8 would let 64 MiB of garbage pile up. Node.js 20 has no `transfer`. */
+/** Frees a chunk's buffer unless it is shared. V8 would let 64 MiB of garbage pile up. */
 function free({ buffer, byteLength }: Uint8Array): void {
-  if (buffer instanceof ArrayBuffer && buffer.byteLength === byteLength) buffer.transfer?.(0);
+  if (buffer instanceof ArrayBuffer && buffer.byteLength === byteLength) buffer.transfer(0);
 }
 
 /** Flushes the folder to disk, so that a rename survives a crash. */

@@ -1,4 +1,4 @@
-/** Compresses snapshots as a stream. gzip is on every machine, and Node.js 20 has no Zstandard. */
+/** Compresses snapshots as a stream. Unlike Zstandard, gzip is on every machine. */
 import { pipeline, Readable, type Transform } from "node:stream";
 import { promisify } from "node:util";
 import { createGunzip, gzip as gzipWithCallback } from "node:zlib";
@@ -17,7 +17,7 @@ export async function* gzip(chunks: Chunks): Chunks {
   const block = Buffer.allocUnsafe(blockBytes);
   let used = 0;
   for await (const chunk of chunks) {
-    for (let offset = 0; offset < chunk.length; ) {
+    for (let offset = 0; offset < chunk.length;) {
       const part = chunk.subarray(offset, offset + blockBytes - used);
       block.set(part, used);
       offset += part.length;

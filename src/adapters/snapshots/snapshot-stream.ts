@@ -83,7 +83,7 @@ export function createBufferedWriter(file: FileHandle): BufferedWriter {
       hash.update(bytes);
       total += bytes.length;
 
-      for (let offset = 0; offset < bytes.length; ) {
+      for (let offset = 0; offset < bytes.length;) {
         if (used === filling.length) await swap();
         const length = Math.min(filling.length - used, bytes.length - offset);
         filling.set(bytes.subarray(offset, offset + length), used);

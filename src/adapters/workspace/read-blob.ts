@@ -111,7 +111,7 @@ async function request({ child, output, chunks }: Batch, blob: Blob): Promise<Bu
   if (contentBytes > maxFileBytes) throw refused(blob, `it is larger than ${maxFileBytes} bytes`);
 
   const parts = [start.subarray(headerBytes)];
-  for (let received = start.length - headerBytes; received <= contentBytes; ) {
+  for (let received = start.length - headerBytes; received <= contentBytes;) {
     const chunk = await nextChunk();
     parts.push(chunk);
     received += chunk.length;

@@ -1,14 +1,7 @@
 import { Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from "prom-client";
 
 export type DeliveryOutcome =
-  | "accepted"
-  | "duplicate"
-  | "full"
-  | "ignored"
-  | "invalid"
-  | "stopping"
-  | "too_large"
-  | "unsigned";
+  "accepted" | "duplicate" | "full" | "ignored" | "invalid" | "stopping" | "too_large" | "unsigned";
 
 export interface RequestMetrics {
   acknowledged(seconds: number): void;

@@ -50,12 +50,7 @@ export interface PatchLayer {
 
 /** The value of a top-level template variable, as set by `minijinja-cli -D`. */
 export type Definition =
-  | string
-  | number
-  | boolean
-  | null
-  | readonly Definition[]
-  | { readonly [key: string]: Definition };
+  string | number | boolean | null | readonly Definition[] | { readonly [key: string]: Definition };
 
 /** A section of a cluster's settings, as the schema defines it. */
 type Section<Key extends keyof RawCluster> = DeepReadonly<NonNullable<RawCluster[Key]>>;

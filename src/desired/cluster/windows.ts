@@ -52,7 +52,7 @@ export function isTimezone(name: string): boolean {
  * on UTC half hours, so each step ends at `from` or at the next half hour.
  */
 function nextOpening(window: MaintenanceWindow, now: number): WindowOpening {
-  for (let minute = Math.floor(now / minuteMs); ; ) {
+  for (let minute = Math.floor(now / minuteMs); ;) {
     const clock = wallClock(minute * minuteMs, window.timezone);
     if (contains(window, clock)) return { opensAt: minute * minuteMs, text: clock.text, timezone: window.timezone };
     minute += Math.min(30 - (minute % 30), minutesUntil(clock.time, window.from));

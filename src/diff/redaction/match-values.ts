@@ -86,7 +86,7 @@ export class ValueIndex {
     const found = new Set<string>();
     for (const text of [...texts].map(squeeze)) {
       const slices = new SliceHashes(text);
-      for (let index = 0; index <= text.length - prefixLength; ) {
+      for (let index = 0; index <= text.length - prefixLength;) {
         const entry = this.longestEntryAt(
           text,
           index,

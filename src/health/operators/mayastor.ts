@@ -126,7 +126,7 @@ async function readPages(pod: SystemPod, { askPod }: StorageSource) {
   const request = { pod, port: usesTls ? tlsPort : plainPort, usesTls, path: "/v0/volumes" };
   const pages: (readonly MayastorVolume[])[] = [];
 
-  for (let token = 0; pages.length < maxPages; ) {
+  for (let token = 0; pages.length < maxPages;) {
     const query = { max_entries: String(pageSize), starting_token: String(token) };
     const { entries, next_token: next } = await askPod({ ...request, query }, pageSchema);
     pages.push(entries);

@@ -6,12 +6,7 @@ import type { JournalApproval } from "./operation-record.ts";
 
 /** Why an approval no longer holds. */
 export type InvalidReason =
-  | "aborted"
-  | "expired"
-  | "rules_changed"
-  | "on_merge_changed"
-  | "push_ended"
-  | "permission_lost";
+  "aborted" | "expired" | "rules_changed" | "on_merge_changed" | "push_ended" | "permission_lost";
 
 /** The current state that an approval is checked against. Times are Unix milliseconds. */
 export interface ApprovalFacts {

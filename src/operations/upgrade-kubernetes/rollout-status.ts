@@ -3,8 +3,7 @@ import type { KubernetesPod } from "../../health/observation.ts";
 import type { ManifestObject } from "../../health/probes.ts";
 
 export type RolloutStatus =
-  | { readonly kind: "done" }
-  | { readonly kind: "waiting" | "failed"; readonly reason: string };
+  { readonly kind: "done" } | { readonly kind: "waiting" | "failed"; readonly reason: string };
 
 interface UpdateStrategy {
   readonly type?: string;

@@ -99,7 +99,7 @@ function choosePairs(scores: readonly (readonly number[])[]): ItemPairs {
   }
 
   const pairs = new Map<number, number>();
-  for (let desired = 0, live = 0; total(desired, live) > 0; ) {
+  for (let desired = 0, live = 0; total(desired, live) > 0;) {
     if (total(desired, live) === total(desired, live + 1)) live += 1;
     else if (total(desired, live) === total(desired + 1, live)) desired += 1;
     else pairs.set(desired++, live++);

@@ -3,8 +3,7 @@ import { utcText } from "../describe-time.ts";
 
 /** How an operation resumes after a pause. `approvedUntil` is in Unix milliseconds, or infinite. */
 export type PauseOutlook =
-  | { readonly kind: "scheduled" | "by-command"; readonly approvedUntil: number }
-  | { readonly kind: "needs-approval" };
+  { readonly kind: "scheduled" | "by-command"; readonly approvedUntil: number } | { readonly kind: "needs-approval" };
 
 /** Says what happens next, and what the reader can do, as Markdown. */
 export function describeOutlook(outlook: PauseOutlook, subject: HintSubject = {}): string {

@@ -9,8 +9,7 @@ import { isActionRequired, type Status, statuses } from "../status.ts";
 
 /** An operation's progress, or only its command, state and reason if no progress is available. */
 export type Ending =
-  | Safe<OperationProgress>
-  | Pick<Safe<OperationProgress>, "command" | "cluster" | "hasNeighbors" | "state" | "reason">;
+  Safe<OperationProgress> | Pick<Safe<OperationProgress>, "command" | "cluster" | "hasNeighbors" | "state" | "reason">;
 
 /** The codes of routine pauses, which a workflow run resumes automatically. */
 const plannedPauses: readonly string[] = [timeLimitCode, "superseded", "held"];

@@ -10,8 +10,8 @@ const tunnelMs = 8_000;
  * Replaces the global `fetch` by one that follows `https_proxy`, `http_proxy` and `no_proxy`, if a proxy is set.
  * Each entry point calls it first. The toolkit's clients for artifacts and OIDC read these variables themselves.
  *
- * Node's own support needs a flag at start-up, and is missing in Node.js 20. undici's `EnvHttpProxyAgent` knows
- * neither CIDRs nor loopback. Its dispatchers fit only some versions of Node's `fetch`, so we use its `fetch` too.
+ * Node's own support and undici's `EnvHttpProxyAgent` know neither CIDRs nor loopback. undici's dispatchers fit only
+ * some versions of Node's `fetch`, so we use its `fetch` too.
  */
 export async function useProxy(environment: Environment): Promise<void> {
   const hasProxy = ["https_proxy", "HTTPS_PROXY", "http_proxy", "HTTP_PROXY"].some((name) => environment[name]);

@@ -25,14 +25,7 @@ import {
  * - `new-volume`: the volume is wiped and recreated.
  */
 export type Trigger =
-  | "reboot"
-  | "restart"
-  | "dns-restart"
-  | "manifests"
-  | "upgrade"
-  | "schematic"
-  | "first-install"
-  | "new-volume";
+  "reboot" | "restart" | "dns-restart" | "manifests" | "upgrade" | "schematic" | "first-install" | "new-volume";
 
 export interface DelayRule {
   readonly waitsFor: Trigger;

@@ -24,12 +24,7 @@ export interface Validation {
 }
 
 export type ExpressionScope =
-  | "diskSelector"
-  | "volumeSelector"
-  | "memberSelector"
-  | "linkSelector"
-  | "oomTrigger"
-  | "oomRanking";
+  "diskSelector" | "volumeSelector" | "memberSelector" | "linkSelector" | "oomTrigger" | "oomRanking";
 
 export interface Format {
   /** Describes a valid value. Messages put this text after "must be". */

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { terminalCommand } from "../../../src/action/job/terminal-command.ts";
-import { runScript } from "../../support/installed-programs.ts";
+import { runScript } from "../../support/run-script.ts";
 import { temporaryFolder } from "../../support/temporary-folder.ts";
 
 test.each([

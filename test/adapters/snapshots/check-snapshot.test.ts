@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { createSnapshotCheck } from "../../../src/adapters/snapshots/snapshot-stream.ts";
 import { makeSnapshot } from "../../support/snapshot.ts";
@@ -14,9 +14,9 @@ function check(bytes: Uint8Array, cuts: readonly number[] = []) {
 const whole = makeSnapshot(3);
 
 describe("createSnapshotCheck()", () => {
-  test("returns the size and hash of a complete snapshot, however it is split", () => {
+  test("returns the size and hash of a complete snapshot, however it is split", async () => {
     const sha256 = createHash("sha256").update(whole.subarray(0, -32)).digest("hex");
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.nat()), (cuts) => {
         expect(check(whole, cuts)).toEqual({ bytes: whole.length, sha256, state: "complete" });
       }),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { deleteOld } from "../../../src/adapters/snapshots/delete-old.ts";
 import { freeSpace } from "../../../src/adapters/snapshots/free-space.ts";
@@ -51,9 +51,9 @@ const history = (minPerDay: number) =>
   );
 const firstsAndNewest = (days: string[][]) => [...new Set([...days.map(([first]) => first), days.flat().at(-1)])];
 
-test("deleteOld() keeps exactly the first snapshot of the last days and the newest, for any history", () =>
-  fc.assert(
-    fc.asyncProperty(history(1), fc.integer({ min: 1, max: 4 }), async (days, last) => {
+test("deleteOld() keeps exactly the first snapshot of the last days and the newest, for any history", async () =>
+  await fc.assert(
+    fc.property(history(1), fc.integer({ min: 1, max: 4 }), async (days, last) => {
       const store = storeWith();
       for (const name of days.flat()) await store.save(name, { last });
       expect(store.names()).toEqual(firstsAndNewest(days.slice(-Math.max(last, 2))));
@@ -61,9 +61,9 @@ test("deleteOld() keeps exactly the first snapshot of the last days and the newe
     { numRuns: 30 },
   ));
 
-test("freeSpace() deletes no day after any flood of snapshots, even if the store stays full", () =>
-  fc.assert(
-    fc.asyncProperty(history(3), async (days) => {
+test("freeSpace() deletes no day after any flood of snapshots, even if the store stays full", async () =>
+  await fc.assert(
+    fc.property(history(3), async (days) => {
       const store = storeWith(...days.flat());
       await store.free();
       await store.free();

@@ -1,5 +1,5 @@
 import { evaluate } from "@humanwhocodes/momoa";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { readAnswer, withRules } from "../../../src/cli/setup/renovate/edit-config.ts";
 import { parseJson } from "../../../src/cli/setup/renovate/edit-json.ts";
@@ -98,7 +98,7 @@ test.each(["{\n  oops\n}", "{\n\n  packageRules: {} }"])(
   },
 );
 
-test("any series of answers keeps the owner's rules and comments, and ours come last", () => {
+test("any series of answers keeps the owner's rules and comments, and ours come last", async () => {
   const own = '{ "matchManagers": ["github-actions"], "automerge": true }';
   const configs = fc.constantFrom(
     "{}",
@@ -110,7 +110,7 @@ test("any series of answers keeps the owner's rules and comments, and ours come 
   const versions = [{ product: "Talos", file: "a.yaml", pattern: "v(?<currentValue>.+)" }] as const;
   const read = (text: string) => Object(evaluate(parseJson(text)));
 
-  fc.assert(
+  await fc.assert(
     fc.property(configs, answers, (original, series) => {
       const file: { path: string; text: string } = { path: "renovate.json5", text: original };
       for (const answer of series) {

@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { exampleValues } from "../../../scripts/docs/example-workflows.ts";
@@ -23,8 +23,8 @@ const variants = fc
   .map((values): WorkflowValues => ({ ...base, ...values }));
 
 describe("updateWorkflow()", () => {
-  test("turns an unedited workflow into the one for the new settings, and then changes nothing", () => {
-    fc.assert(
+  test("turns an unedited workflow into the one for the new settings, and then changes nothing", async () => {
+    await fc.assert(
       fc.property(purposes, variants, variants, (purpose, before, after) => {
         const desired = renderWorkflow(purpose, after);
         const updated = update(renderWorkflow(purpose, before), desired);
@@ -122,7 +122,7 @@ test("GitHub's language service accepts every kind of workflow", async () => {
   const runners = fc.constantFrom("talos", "1.10", "true");
 
   await fc.assert(
-    fc.asyncProperty(purposes, variants, flags, runners, async (purpose, values, more, runner) => {
+    fc.property(purposes, variants, flags, runners, async (purpose, values, more, runner) => {
       const text = renderWorkflow(purpose, { ...values, ...more, runner });
       expect(await judgeWorkflow(".github/workflows/talos.yaml", text)).toEqual([]);
     }),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { parseExpression } from "../../../src/desired/cluster/check-expression.ts";
 
@@ -106,7 +106,7 @@ describe("parseExpression()", () => {
     expect(evaluate("has(object.deep)", deep)).toEqual({ kind: "error", reason: "the object is nested too deeply" });
   });
 
-  test("never throws for any expression and object", () => {
+  test("never throws for any expression and object", async () => {
     const word = fc.constantFrom(
       "status",
       "object",
@@ -130,7 +130,7 @@ describe("parseExpression()", () => {
     // Random words are almost never a valid expression.
     const operand = fc.constantFrom("object", "object[0]", "status.a", "has(status.a)", "size(object)", "1", "'x'");
     const comparison = fc.tuple(operand, fc.constantFrom("==", "!=", "<", "in", "&&"), operand);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(fc.array(word, { maxLength: 12 }), comparison), fc.jsonValue(), (words, object) => {
         expect(["true", "false", "error", "invalid"]).toContain(evaluate(words.join(" "), object).kind);
       }),

@@ -1,5 +1,5 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: Terraform and the shell have this syntax too
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { readVersions } from "../../../src/desired/layouts/versions/read-versions.ts";
 import { readSettings } from "../../../src/desired/settings/read-settings.ts";
@@ -73,7 +73,7 @@ describe("readVersions()", () => {
     );
     // Random pieces never spell an assignment, so the text has one between them.
     const noise = fc.oneof(fc.constant(""), fc.string({ unit: pieces, maxLength: 50, size: "max" }));
-    const property = fc.asyncProperty(
+    const property = fc.property(
       fc.constantFrom("a.tf", "a.yaml", "a.toml", "a.sh"),
       fc.tuple(noise, fc.constantFrom('v="v1.13.9"', 'v: "v1.13.9"'), noise),
       (file, text) =>

@@ -1,5 +1,5 @@
 import { inspect } from "node:util";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { type ResolvedConfig, resolveSecrets } from "../../../src/desired/secrets/resolve-secrets.ts";
 import type { SecretLookup, SecretStore } from "../../../src/desired/secrets/secret-store.ts";
@@ -176,7 +176,7 @@ describe("resolveSecrets()", () => {
       .string({ unit: "binary", minLength: 1 })
       .filter((value) => !/[\n\r\ud800-\udfff\ufffe\uffff]/.test(value));
     await fc.assert(
-      fc.asyncProperty(stored, async (value) => {
+      fc.property(stored, async (value) => {
         const text = await reveal("a: ak://s\nb: ak://s", [fakeStore("ak", { s: value })]);
         const again = config(text).documents[0]?.root.entries.get("b");
         expect(again?.kind === "scalar" && again.value).toBe(value);

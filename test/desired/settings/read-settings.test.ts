@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { readSettings } from "../../../src/desired/settings/read-settings.ts";
 import { UserError } from "../../../src/shared/errors.ts";
@@ -292,7 +292,7 @@ describe("readSettings()", () => {
         .map(([key, value]) => `${minimal}    ${key}: ${JSON.stringify(value)}\n`),
     );
     await fc.assert(
-      fc.asyncProperty(text, async (settings) => {
+      fc.property(text, async (settings) => {
         const result = await readSettings(memoryFiles({ [file]: settings })).catch((thrown: unknown) => thrown);
         expect(result instanceof UserError ? result.code : "read").toMatch(/^(settings_invalid|read)$/);
         expect(result instanceof Error).toBe(result instanceof UserError);

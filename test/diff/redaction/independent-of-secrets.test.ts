@@ -1,6 +1,6 @@
 /** A pull request learns nothing about a secret from its plan, and can't hide its own change. */
 import { createHash } from "node:crypto";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { chooseCluster } from "../../../src/desired/cluster/choose-cluster.ts";
 import type { SecretStore } from "../../../src/desired/secrets/secret-store.ts";
@@ -105,7 +105,7 @@ describe("planChanges()", () => {
       chosen: fc.subarray([...probes], { minLength: 1 }),
       hidesLiveOnlyText: fc.boolean(),
     });
-    const property = fc.asyncProperty(attack, async ({ seed, guesses, chosen, hidesLiveOnlyText }) => {
+    const property = fc.property(attack, async ({ seed, guesses, chosen, hidesLiveOnlyText }) => {
       const texts = guesses.map(({ key, slice, encode }) => encode(secretsOf(seed)[key].slice(...slice)));
       const written = texts.map((text, index) => (guesses[index]?.isEncrypted ? sops(index) : text));
       const nodeLabels = Object.fromEntries(texts.slice(3).map((text) => [text, "as a key"]));

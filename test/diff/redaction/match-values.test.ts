@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { squeeze, ValueIndex } from "../../../src/diff/redaction/match-values.ts";
 
@@ -14,9 +14,9 @@ describe("ValueIndex.find()", () => {
     expect(found.map(({ value }) => value)).toEqual(["abcdefgh", "abcdef", "abcdefxy"]);
   });
 
-  it("finds what a plain search finds", () => {
+  it("finds what a plain search finds", async () => {
     const word = fc.string({ unit: fc.constantFrom("a", "b"), minLength: 4, maxLength: 12 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(word, { minLength: 1 }), fc.array(word), (values, text) => {
         const source = text.join("");
         const expected: string[] = [];

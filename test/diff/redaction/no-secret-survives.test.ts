@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createRedactor, type Redactor } from "../../../src/diff/redaction/create-redactor.ts";
 import type { SafePlan } from "../../../src/diff/redaction/redacted.ts";
@@ -59,8 +59,8 @@ const strip = (text: string) =>
 const withoutSigns = (text: string) => text.replace(/(^|\\n|\n)[-+ ]/g, "\n");
 
 describe("createRedactor()", () => {
-  it(`lets no secret through any output, in any form (${runs} generated plans)`, () => {
-    fc.assert(
+  it(`lets no secret through any output, in any form (${runs} generated plans)`, async () => {
+    await fc.assert(
       fc.property(secretPlan, (given) => {
         const { safe, redactor } = redact(given);
         const forms = given.secrets.flatMap(formsOf).map(strip);
@@ -75,8 +75,8 @@ describe("createRedactor()", () => {
     );
   });
 
-  it("shows a changed secret as changed, an equal one as equal, whatever side it came from", () => {
-    fc.assert(
+  it("shows a changed secret as changed, an equal one as equal, whatever side it came from", async () => {
+    await fc.assert(
       fc.property(secretPlan, (given) => {
         const [changed] = redact(given).safe.nodes;
         for (const { kind, path, live, desired } of given.cases) {
@@ -94,8 +94,8 @@ describe("createRedactor()", () => {
     );
   });
 
-  it("leaves plain settings readable", () => {
-    fc.assert(
+  it("leaves plain settings readable", async () => {
+    await fc.assert(
       fc.property(secretPlan, (given) => {
         const { safe, redactor } = redact(given);
         const { summary = "", terminal = "" } = renderAll(safe, redactor, []);

@@ -1,6 +1,6 @@
 /** A pull request learns nothing about a secret from the plan of an operation, or from the log of a failed one. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { UnansweredError } from "../../../src/adapters/talos/writing/execute.ts";
 import type { SecretStore } from "../../../src/desired/secrets/secret-store.ts";
@@ -72,7 +72,7 @@ const attackOn = (secrets: string[]) =>
 it.each(Object.entries(layouts))("prepareOperation() confirms no guess at %s", async (place, layout) => {
   const attack = attackOn(place === "a virtual IP" ? addresses : names);
   const lines = fc.constantFrom("sync w1", "apply w1");
-  const property = fc.asyncProperty(attack, lines, async ({ pair, guesses, first }, line) => {
+  const property = fc.property(attack, lines, async ({ pair, guesses, first }, line) => {
     const publish = async (secret: string) => {
       const { spec, ports } = await openPullRequest(line, layout, layout([first, ...guesses]), secret);
       const plan = await prepareOperation(spec, ports, { signal });
@@ -152,7 +152,7 @@ it("withSecretScope() keeps the class of an error that it redacts", async () => 
 
 it("operate() shows the same log for each secret, whatever the pull request has guessed", async () => {
   const layout = layouts["a list"];
-  const property = fc.asyncProperty(attackOn([...names, ...addresses]), async ({ pair, guesses, first }) => {
+  const property = fc.property(attackOn([...names, ...addresses]), async ({ pair, guesses, first }) => {
     const head = layout([first, ...guesses]).replace("v1.13.8", "v1.13.9");
     for (const secret of pair) {
       const { world, spec, ports } = await openPullRequest("sync w1", layout, head, secret);
@@ -244,7 +244,7 @@ it.each(guessLists)(
 
 it.each(["apply", "cordon"] as const)("operate() shows the same error from %s for each secret", async (call) => {
   const layout = layouts["a list"];
-  const property = fc.asyncProperty(attackOn([...names, ...addresses]), async ({ pair, guesses, first }) => {
+  const property = fc.property(attackOn([...names, ...addresses]), async ({ pair, guesses, first }) => {
     const head = layout([first, ...guesses]).replace("v1.13.8", call === "cordon" ? "v1.13.9" : "v1.13.8");
     for (const secret of pair) {
       const { world, spec, ports } = await openPullRequest("sync w1", layout, head, secret);

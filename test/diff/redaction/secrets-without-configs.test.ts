@@ -1,6 +1,6 @@
 /** If Git has only versions, any value of a live config may be a secret. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { parse, stringify } from "yaml";
 import { buildPlanView } from "../../../src/report/operation/operation-plan.ts";
@@ -35,7 +35,7 @@ it.each(["upgrade all", "upgrade-k8s", "sync"])(
   "the diff, and the plan of %s, don't depend on a live value",
   async (line) => {
     const files = terraformFiles({ talos: "v1.13.9", kubernetes: "1.34.2" });
-    const property = fc.asyncProperty(places, secretValue, secretValue, async (chosen, one, other) => {
+    const property = fc.property(places, secretValue, secretValue, async (chosen, one, other) => {
       const publish = async (secret: string, registry: string) => {
         const scene = await versionsOnlyCluster(files, { config: configWith(chosen, secret, registry) });
         const [diff, plan] = [await scene.diff(), await scene.prepare(line)];

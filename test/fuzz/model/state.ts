@@ -17,12 +17,7 @@ export interface Model {
 
 /** A fault of one node is followed by its name: `off c-m1`. `bad` and `breaks-check` come with the change, and stay. */
 export type Fault =
-  | `${"off" | "sick" | "blocked" | "bad"} ${string}`
-  | "bad"
-  | "check"
-  | "breaks-check"
-  | "api"
-  | "hold";
+  `${"off" | "sick" | "blocked" | "bad"} ${string}` | "bad" | "check" | "breaks-check" | "api" | "hold";
 
 export interface Machine {
   isRebooting?: true;

@@ -1,9 +1,9 @@
 /** Turns a seed into a cluster with replicated storage, a task for its owner, and everything that goes wrong. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Part } from "../../../simulators/defects.ts";
+import { sample, sometimes } from "../../support/sample.ts";
 import { needsReboot } from "../../support/world/sync-configs.ts";
 import { processFaults } from "../create-schedule.ts";
-import { sample, sometimes } from "../sample.ts";
 
 export type StorageSchedule = ReturnType<typeof createStorageSchedule>;
 export type StorageFault = StorageSchedule["faults"][number];

@@ -1,6 +1,6 @@
 /** The laws that hold for any volumes, and for any content of the storage's objects. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { longhorn } from "../../../src/health/operators/longhorn.ts";
 import type { Volume } from "../../../src/health/operators/storage-state.ts";
@@ -41,7 +41,7 @@ describe("askStorage()", () => {
     return askStorage(storage, leaving);
   }
 
-  it("only says yes if each affected volume keeps enough healthy copies, by a current status", () => {
+  it("only says yes if each affected volume keeps enough healthy copies, by a current status", async () => {
     const law = (all: readonly Volume[], leaving: readonly Departure[]) => {
       const departureOf = (name: string) => leaving.find((one) => one.node === name);
       const isAffected = ({ copies, isSingle }: Volume) =>
@@ -58,16 +58,16 @@ describe("askStorage()", () => {
       expect(verdict === "yes" ? atRisk : []).toEqual([]);
       expect(holds.some(({ kind }) => kind !== "recovering")).toBe(atRisk.length > 0);
     };
-    fc.assert(fc.property(volumes, departures, law), runs);
+    await fc.assert(fc.property(volumes, departures, law), runs);
   });
 
-  it("keeps each hold for a last copy if more nodes leave, in any order", () => {
+  it("keeps each hold for a last copy if more nodes leave, in any order", async () => {
     const law = (all: readonly Volume[], leaving: readonly Departure[]) => {
       const lastCopies = (some: readonly Departure[]) =>
         ask(all, some).holds.flatMap(({ kind, subject, node }) => (kind === "last-copy" ? `${subject} ${node}` : []));
       expect(lastCopies(leaving.toReversed())).toEqual(expect.arrayContaining(lastCopies(leaving.slice(1))));
     };
-    fc.assert(fc.property(volumes, departures, law), runs);
+    await fc.assert(fc.property(volumes, departures, law), runs);
   });
 });
 
@@ -100,6 +100,6 @@ describe("readStorage()", () => {
       const { verdict, holds } = askStorage(storage, [{ node: "m1" }, { node: "m2", keptFolders: [] }]);
       expect([verdict === "yes", holds.filter(({ evidence }) => evidence === "")]).toEqual([false, []]);
     };
-    await fc.assert(fc.asyncProperty(fc.constantFrom(...kinds), fc.nat(), junk, law), { numRuns: sampleRuns(5000) });
+    await fc.assert(fc.property(fc.constantFrom(...kinds), fc.nat(), junk, law), { numRuns: sampleRuns(5000) });
   });
 });

@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { nodeSchema } from "../../../src/operations/state/journal-schema.ts";
 import { type NodeEvent, newEntry, transition } from "../../../src/operations/state/node-lifecycle.ts";
@@ -51,9 +51,9 @@ describe("transition()", () => {
     expect(new Set(arrows.flat())).toEqual(new Set(moves.flat()));
   });
 
-  it("gives the same entry whether or not the journal is stored between the events", () => {
+  it("gives the same entry whether or not the journal is stored between the events", async () => {
     const stored = (entry: NodeRecord) => nodeSchema.parse(JSON.parse(JSON.stringify(entry)));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.constantFrom(...events)), (some) => {
         expect(some.reduce((entry, event) => transition(stored(entry), event), first)).toEqual(play(...some));
       }),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import {
   isStopped,
@@ -21,12 +21,12 @@ const events = fc.array(
 const after = (status: OperationStatus, sequence: readonly StatusEvent[]) =>
   sequence.reduce(transitionStatus, { status });
 
-it("only `resume` can hide a failure", () => {
-  fc.assert(fc.property(events, (sequence) => stateOf(after({ kind: "failed" }, sequence)) === "failed"));
+it("only `resume` can hide a failure", async () => {
+  await fc.assert(fc.property(events, (sequence) => stateOf(after({ kind: "failed" }, sequence)) === "failed"));
 });
 
-it("only `resume` can restart an operation whose permit was revoked", () => {
-  fc.assert(
+it("only `resume` can restart an operation whose permit was revoked", async () => {
+  await fc.assert(
     fc.property(events, events, (before, later) =>
       isStopped(after({ kind: "running" }, [...before, { kind: "revoke" }, ...later])),
     ),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { sampleRuns } from "../../support/sample-in-fast-run.ts";
 import { operateScene } from "../../support/world/operate-scene.ts";
@@ -20,7 +20,7 @@ test("no series of killed commands costs a node its working Talos, and a sync en
     kill: fc.record({ at: fc.integer({ min: 6, max: 30 }), after: fc.boolean() }),
     fault: fc.constantFrom(undefined, "install-fails", "reboot-refused", "rolls-back"),
   });
-  const property = fc.asyncProperty(fc.array(attempt, { minLength: 2, maxLength: 5 }), async (attempts) => {
+  const property = fc.property(fc.array(attempt, { minLength: 2, maxLength: 5 }), async (attempts) => {
     const scene = await operateScene(syncing({}, {}));
     const { world } = scene;
     for (const { line, kill, fault } of attempts) {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { KubernetesPod } from "../../../src/health/observation.ts";
 import { type DrainPorts, drainNode } from "../../../src/operations/steps/drain-node.ts";
@@ -285,7 +285,7 @@ describe("drainNode()", () => {
       deleting: fc.boolean(),
     });
     await fc.assert(
-      fc.asyncProperty(fc.array(anyPod, { maxLength: 20 }), async (kinds) => {
+      fc.property(fc.array(anyPod, { maxLength: 20 }), async (kinds) => {
         const pods = kinds.map(({ blockedTimes: _, ...kind }, index) => pod(`pod-${index}`, kind));
         const answers = Object.fromEntries(
           kinds.map(({ blockedTimes }, index): [string, Answers[string]] => [

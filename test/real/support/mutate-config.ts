@@ -1,7 +1,8 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { type Document, isMap, isScalar, isSeq, parseDocument } from "yaml";
 import type { Field } from "../../../src/talos/fields/field.ts";
 import { childField, existsIn, findField } from "../../../src/talos/fields/find-field.ts";
+import { sampler } from "../../support/sample.ts";
 import { talosctlVersion } from "./talosctl.ts";
 
 export interface Mutant {
@@ -71,7 +72,7 @@ export function mutateConfigs(
       }));
     });
   });
-  return fc.sample(mutant, { numRuns: count, seed, unbiased: true });
+  return Array.from({ length: count }, sampler(mutant, seed));
 }
 
 /** Lists the paths of the values below a node, and of the fields that its maps could have too. */

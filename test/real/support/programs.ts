@@ -19,6 +19,8 @@ export const packages = {
     "talosctl=1.12.6",
     "zizmor=1.23.1",
   ],
+  // GitHub's runner starts actions with its own Node.js, which is older than ours. Only act gets this one.
+  runner: ["nodejs=24.16.0"],
   // The release of Debian or Ubuntu decides their versions: it withdraws a version as soon as it has a fix for it.
   debian: ["busybox-static", "containerd", "prometheus-alertmanager", "wireguard-go"],
   // The version whose output our templates promise.

@@ -27,6 +27,7 @@ import { atEnd } from "../../support/at-end.ts";
 import { textsOf } from "../../support/clone-for-setup.ts";
 import { temporaryFolder } from "../../support/temporary-folder.ts";
 import { followActLog } from "./follow-act-log.ts";
+import { folderOf } from "./programs.ts";
 
 const expectedMessage = /^$|valid docker connection|^Error: Job '.*' failed$/;
 
@@ -143,7 +144,7 @@ function startAct(folder: string, args: readonly string[]) {
     "--json",
   ];
   const env = {
-    PATH: `${dirname(process.execPath)}:${PATH}`,
+    PATH: `${join(folderOf("runner"), "bin")}:${PATH}`,
     HOME: folder,
     NODE_COMPILE_CACHE,
     NODE_OPTIONS: loopbackFlag,

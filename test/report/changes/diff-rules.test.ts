@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { SafePlan } from "../../../src/diff/redaction/redacted.ts";
 import { renderOperationPlan } from "../../../src/report/operation/render-operation-plan.ts";
@@ -62,7 +62,7 @@ describe.each([
 ])("a diff per $kind", ({ plan }) => {
   it("shows each changed line for exactly its nodes, and keeps list items whole, in every output", async () => {
     await fc.assert(
-      fc.asyncProperty(randomChange, async (change) => {
+      fc.property(randomChange, async (change) => {
         const outcomeOf = (name: string) => applyChange(change, name);
         const safePlan = await plan(outcomeOf);
         for (const read of Object.values(outputs)) {
@@ -77,7 +77,7 @@ describe.each([
 
   it("says where each changed line is, in its breadcrumb or in the lines above it", async () => {
     await fc.assert(
-      fc.asyncProperty(randomChange, async (change) => {
+      fc.property(randomChange, async (change) => {
         const sections = readMarkdown(renderComment(await plan((name) => applyChange(change, name)), {}).join(""));
         for (const name of nodeNames) {
           const hunks = sections.filter(({ nodes }) => nodes.includes(name)).flatMap((section) => section.hunks);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { NodeDiff } from "../../../src/diff/node-diff.ts";
 import { createRedactor } from "../../../src/diff/redaction/create-redactor.ts";
@@ -62,8 +62,8 @@ describe("groupChanges()", () => {
     expect(linesOf(groups, "w01")).toEqual([` ${sign}nodeLabels:`, ` ${sign}zone: east`]);
   });
 
-  it("shows the same changes for a node alone and in a group", () => {
-    fc.assert(
+  it("shows the same changes for a node alone and in a group", async () => {
+    await fc.assert(
       fc.property(nodes, (given) => {
         const together = groupsOf(given);
         for (const one of given) {
@@ -75,8 +75,8 @@ describe("groupChanges()", () => {
     );
   });
 
-  it("counts every change of a node once", () => {
-    fc.assert(
+  it("counts every change of a node once", async () => {
+    await fc.assert(
       fc.property(config, config, (live, desired) => {
         const one = changedNode("one", { live, desired });
         const documents = one.kind === "changed" ? one.documents : [];

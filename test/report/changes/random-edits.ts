@@ -1,6 +1,6 @@
 /** Random edits of three nodes' configs, with a model of the lines that each edit changes. */
 import { isDeepStrictEqual } from "node:util";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { stringify } from "yaml";
 import { nodeNames } from "./read-diffs.ts";
 

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { NodeProgress, OperationProgress } from "../../../src/operations/state/operation.ts";
 import { operationJson, plannedJson } from "../../../src/report/operation/operation-json.ts";
@@ -97,8 +97,8 @@ describe("terminalProgress()", () => {
       .map(([list, detail]) => [...list, step("wait", 1, undefined, { detail })]),
   });
 
-  it("never has more lines or columns than the terminal", () => {
-    fc.assert(
+  it("never has more lines or columns than the terminal", async () => {
+    await fc.assert(
       fc.property(
         fc.array(node, { maxLength: 30 }),
         fc.integer({ min: 60, max: 140 }),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { escapeMarkdown, hintText } from "../../../src/report/text/escape-markdown.ts";
 
@@ -17,8 +17,8 @@ describe("hintText()", () => {
     expect(hintText(hint)).toBe(text);
   });
 
-  it("only escapes text without code", () => {
-    fc.assert(
+  it("only escapes text without code", async () => {
+    await fc.assert(
       fc.property(fc.oneof(fc.string(), fc.string({ unit: "grapheme" })), (text) => {
         fc.pre(!text.includes("`"));
         expect(hintText(text)).toBe(escapeMarkdown(text));

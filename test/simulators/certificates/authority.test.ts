@@ -1,6 +1,6 @@
 import { createPrivateKey, createPublicKey, X509Certificate } from "node:crypto";
 import { createServer, connect as tlsConnect } from "node:tls";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { createAuthority, createSelfSigned } from "../../../simulators/certificates/authority.ts";
 
@@ -45,10 +45,10 @@ describe("createAuthority()", () => {
     expect(certificate.checkPrivateKey(createPrivateKey(client.key))).toBe(true);
   });
 
-  test("issueClient() preserves any validity period to the second", () => {
+  test("issueClient() preserves any validity period to the second", async () => {
     const authority = createAuthority();
     const seconds = fc.integer({ min: Date.UTC(1970) / 1000, max: Date.UTC(2120) / 1000 });
-    fc.assert(
+    await fc.assert(
       fc.property(seconds, seconds, (from, to) => {
         const validity = { notBefore: new Date(from * 1000), notAfter: new Date(to * 1000) };
         const certificate = new X509Certificate(authority.issueClient({ roles: [], ...validity }).certificate);

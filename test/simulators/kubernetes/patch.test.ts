@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { JsonObject } from "../../../simulators/kubernetes/objects/json.ts";
 import type { KubeObject } from "../../../simulators/kubernetes/objects/kube-object.ts";
@@ -37,8 +37,8 @@ const writer = (manager: string) => ({ manager, subresource: "", time: "2026-01-
 const forced = { force: true, custom: true };
 
 describe("applyConfiguration()", () => {
-  it("is idempotent", () => {
-    fc.assert(
+  it("is idempotent", async () => {
+    await fc.assert(
       fc.property(spec, spec, (before, applied) => {
         const live = trackUpdate(undefined, thing(before), writer("other"), true);
         const once = applyConfiguration(live, thing(applied), writer("me"), forced);
@@ -47,8 +47,8 @@ describe("applyConfiguration()", () => {
     );
   });
 
-  it("keeps all applied fields, and removes the manager's other fields", () => {
-    fc.assert(
+  it("keeps all applied fields, and removes the manager's other fields", async () => {
+    await fc.assert(
       fc.property(spec, spec, (first, second) => {
         const once = applyConfiguration(undefined, thing(first), writer("me"), forced);
         const twice = applyConfiguration(once, thing(second), writer("me"), forced);
@@ -57,8 +57,8 @@ describe("applyConfiguration()", () => {
     );
   });
 
-  it("never conflicts with the same manager", () => {
-    fc.assert(
+  it("never conflicts with the same manager", async () => {
+    await fc.assert(
       fc.property(spec, spec, (first, second) => {
         const once = applyConfiguration(undefined, thing(first), writer("me"), forced);
         expect(() => applyConfiguration(once, thing(second), writer("me"), { ...forced, force: false })).not.toThrow();

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { parseAllDocuments } from "yaml";
 import { encodeConfig } from "../../../simulators/talos/state/encode-config.ts";
@@ -110,12 +110,12 @@ overrides:
 `);
   });
 
-  test("loses no text, and is idempotent", () => {
+  test("loses no text, and is idempotent", async () => {
     const texts = fc.oneof(
       fc.string(),
       fc.string({ unit: fc.constantFrom("a", " ", "\n", "-", ":", "#", "'", '"', "0", "|") }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(texts, (text) => {
         const once = encode(
           `machine:\n    env:\n        A: ${JSON.stringify(text)}\n---\nkind: K\nlist: [${JSON.stringify(text)}]\n`,

@@ -45,7 +45,7 @@ export class VirtualTime implements Clock {
       settled = true;
     });
     watched.catch(() => undefined);
-    for (let idle = 0; !settled && !until(); ) {
+    for (let idle = 0; !settled && !until();) {
       await new Promise((resolve) => setImmediate(resolve));
       if (settled || until()) break;
       idle = this.#step() ? 0 : idle + 1;

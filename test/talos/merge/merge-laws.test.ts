@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { applyPatches } from "../../../src/talos/merge/apply-patches.ts";
 import { parsePatch } from "../../../src/talos/merge/parse-patch.ts";
@@ -38,17 +38,17 @@ const meaning = (base: string, patches: readonly string[], talosVersion: string)
   plainConfig(patched(base, patches, talosVersion));
 
 describe("applyPatches() laws", () => {
-  test("an empty patch changes nothing", () => {
+  test("an empty patch changes nothing", async () => {
     const empty = fc.constantFrom("", "# only a comment\n", "---\n", "{}", "machine:\n", "machine: {}\ncluster: {}\n");
-    fc.assert(
+    await fc.assert(
       fc.property(settings, empty, version, (base, patch, talosVersion) => {
         expect(meaning(text(base), [patch], talosVersion)).toEqual(meaning(text(base), [], talosVersion));
       }),
     );
   });
 
-  test("maps give the union of keys, the patch winning", () => {
-    fc.assert(
+  test("maps give the union of keys, the patch winning", async () => {
+    await fc.assert(
       fc.property(settings, sysctls, version, (base, added, talosVersion) => {
         const patch = JSON.stringify({ machine: { sysctls: added } });
         const expected = { ...base, sysctls: { ...base.sysctls, ...added } };
@@ -57,8 +57,8 @@ describe("applyPatches() laws", () => {
     );
   });
 
-  test("lists append and replaced lists replace", () => {
-    fc.assert(
+  test("lists append and replaced lists replace", async () => {
+    await fc.assert(
       fc.property(settings, settings, version, (base, patch, talosVersion) => {
         const merged = {
           sysctls: { ...base.sysctls, ...patch.sysctls },
@@ -70,8 +70,8 @@ describe("applyPatches() laws", () => {
     );
   });
 
-  test("deleting what a patch added gives the original", () => {
-    fc.assert(
+  test("deleting what a patch added gives the original", async () => {
+    await fc.assert(
       fc.property(settings, name, version, (base, key, talosVersion) => {
         const fresh = `new_${key}`;
         const add = JSON.stringify({ machine: { sysctls: { [fresh]: "1" } } });
@@ -81,8 +81,8 @@ describe("applyPatches() laws", () => {
     );
   });
 
-  test("patching twice with two patches is patching once with each", () => {
-    fc.assert(
+  test("patching twice with two patches is patching once with each", async () => {
+    await fc.assert(
       fc.property(settings, settings, settings, version, (base, first, second, talosVersion) => {
         const once = applyPatches(
           patched(text(base), [text(first)], talosVersion),
@@ -94,8 +94,8 @@ describe("applyPatches() laws", () => {
     );
   });
 
-  test("JSON: add then remove gives the original", () => {
-    fc.assert(
+  test("JSON: add then remove gives the original", async () => {
+    await fc.assert(
       fc.property(settings, name, version, (base, key, talosVersion) => {
         const path = `/machine/sysctls/new~1${key}`;
         const patch = JSON.stringify([

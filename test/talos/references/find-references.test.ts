@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { findReferences } from "../../../src/talos/references/find-references.ts";
 
@@ -47,12 +47,12 @@ describe("findReferences()", () => {
     ]);
   });
 
-  test("returns the position of each reference", () => {
+  test("returns the position of each reference", async () => {
     const piece = fc.oneof(
       fc.constantFrom("ak://", "op://a/b/c", "env://A", "file://x", " ", ":", "é", '"'),
       fc.string(),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(piece), fc.boolean(), (pieces, quoted) => {
         const text = pieces.join("");
         for (const reference of findReferences({ text, quoted }, schemes)) {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { compareSchematics } from "../../../src/talos/schematic/compare-schematics.ts";
 
@@ -118,12 +118,12 @@ describe("compareSchematics()", () => {
     expect(reasons.join()).not.toContain("hunter");
   });
 
-  test("finds a reason for exactly the lists that differ", () => {
+  test("finds a reason for exactly the lists that differ", async () => {
     const names = fc.array(fc.constantFrom("a", "b", "c", "i915", "i915-ucode"), { maxLength: 5 });
     const reordered = names.chain((all) =>
       fc.tuple(fc.constant(all), fc.shuffledSubarray(all, { minLength: all.length })),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(fc.tuple(names, names), reordered), ([live, desired]) => {
         const same = JSON.stringify(live) === JSON.stringify(desired);
         expect(compareSchematics(extensions(...live), extensions(...desired)).length === 0).toBe(same);

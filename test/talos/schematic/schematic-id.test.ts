@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { schematicId } from "../../../src/talos/schematic/schematic-id.ts";
 
@@ -151,11 +151,11 @@ describe("schematicId()", () => {
     );
   });
 
-  test("gives different content different ids", () => {
+  test("gives different content different ids", async () => {
     const lists = fc.array(fc.constantFrom("a", "b=1", "siderolabs/x", "true", "1"), { maxLength: 4 });
     const idOf = (items: readonly string[]) =>
       schematicId(JSON.stringify({ customization: { extraKernelArgs: items } }), { file });
-    fc.assert(
+    await fc.assert(
       fc.property(lists, lists, (one, other) => {
         expect(JSON.stringify(idOf(one)) === JSON.stringify(idOf(other))).toBe(
           JSON.stringify(one) === JSON.stringify(other),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { ConfigNode, ScalarNode } from "../../../src/talos/tree/config-node.ts";
 import { encodeYaml } from "../../../src/talos/tree/encode-yaml.ts";
@@ -16,8 +16,8 @@ function essence(node: ConfigNode): unknown {
 }
 
 describe("encodeYaml()", () => {
-  test("reading back what was written gives the same tree", () => {
-    fc.assert(
+  test("reading back what was written gives the same tree", async () => {
+    await fc.assert(
       fc.property(configNode, (value) => {
         const [back] = parseYaml(encode(map({ value })), { file: "encoded.yaml" });
         expect(back && essence(back)).toEqual(essence(map({ value })));

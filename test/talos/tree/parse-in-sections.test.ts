@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { nodeAt } from "../../../src/talos/tree/config-node.ts";
 import { parseMachineConfig, parseSimilarConfig } from "../../../src/talos/tree/machine-config.ts";
@@ -54,7 +54,7 @@ function outcomeOf(read: () => unknown): string {
   }
 }
 
-test("parseSimilarConfig() gives the values, lines and errors of parseMachineConfig()", () => {
+test("parseSimilarConfig() gives the values, lines and errors of parseMachineConfig()", async () => {
   const isSame = fc.property(fc.array(edit, { maxLength: 3 }), fc.constantFrom("\n", ""), (edits, end) => {
     const edited = edits.reduce(
       (all, { at, removed, indent, line }) => all.toSpliced(at, removed, indent + line),
@@ -65,5 +65,5 @@ test("parseSimilarConfig() gives the values, lines and errors of parseMachineCon
     expect(outcomeOf(() => parseSimilarConfig(text, file))).toBe(outcomeOf(() => parseMachineConfig(text, { file })));
   });
 
-  fc.assert(isSame, { numRuns: 300 });
+  await fc.assert(isSame, { numRuns: 300 });
 });

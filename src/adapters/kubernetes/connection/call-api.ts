@@ -127,8 +127,7 @@ interface ApiCall {
 
 /** A response, or each server's failure if none responded. */
 type Outcome =
-  | { readonly response: ApiResponse }
-  | { readonly failures: readonly FailedAttempt[]; readonly limits: RequestLimits };
+  { readonly response: ApiResponse } | { readonly failures: readonly FailedAttempt[]; readonly limits: RequestLimits };
 
 /** Returns the server's response or failure. Throws only if the call's signal is aborted. */
 async function tryServer(

@@ -117,8 +117,7 @@ interface CallContext<Value> {
 }
 
 type CallResult<Value> =
-  | { readonly kind: "answered"; readonly value: Value }
-  | { readonly kind: "failed"; readonly failure: CallFailure };
+  { readonly kind: "answered"; readonly value: Value } | { readonly kind: "failed"; readonly failure: CallFailure };
 
 /**
  * Calls through one endpoint, and retries once if the connection was lost and the call is safe to repeat.

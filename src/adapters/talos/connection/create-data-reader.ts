@@ -92,7 +92,7 @@ export function createDataReader(): (chunk: Buffer) => Buffer {
 
   return (chunk) => {
     let writeOffset = 0;
-    for (let readOffset = 0; readOffset < chunk.length; ) {
+    for (let readOffset = 0; readOffset < chunk.length;) {
       if (part === "data" || part === "skipped-bytes") {
         const { bytesRead, bytesWritten } = readContent(chunk, readOffset, writeOffset);
         writeOffset += bytesWritten;

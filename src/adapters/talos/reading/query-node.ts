@@ -14,8 +14,7 @@ export type ApiCall<Value> = Omit<NodeCall<Value>, "neededRole">;
 export type CallTalosApi = <Value>(apiCall: ApiCall<Value>) => Promise<Value>;
 
 export type QueryResult<Value> =
-  | { readonly kind: "read"; readonly value: Value }
-  | { readonly kind: "problem"; readonly problem: NodeProblem };
+  { readonly kind: "read"; readonly value: Value } | { readonly kind: "problem"; readonly problem: NodeProblem };
 
 export interface QueryOptions {
   readonly call: CallNode;

@@ -70,8 +70,7 @@ function checkRole(
 }
 
 type NodeResponse<Value> =
-  | { readonly kind: "done"; readonly value: Value }
-  | { readonly kind: "refused"; readonly error: UserError };
+  { readonly kind: "done"; readonly value: Value } | { readonly kind: "refused"; readonly error: UserError };
 
 /**
  * Runs the call, and returns a refusal or a UserError from `run` as a value.

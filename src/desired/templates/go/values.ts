@@ -3,15 +3,7 @@ import type { ErrorCode } from "../../../shared/errors.ts";
 
 /** Integers are `bigint`, and floats are `number`. */
 export type GoValue =
-  | null
-  | boolean
-  | bigint
-  | number
-  | string
-  | Placeholder
-  | Struct
-  | GoValue[]
-  | Map<string, GoValue>;
+  null | boolean | bigint | number | string | Placeholder | Struct | GoValue[] | Map<string, GoValue>;
 
 /** Stands for a secret. A template can print it, but can't compute with it. */
 export class Placeholder {

@@ -6,17 +6,7 @@ import { compareText } from "./text.ts";
  * Maps are never plain objects, so no lookup can reach a JavaScript prototype.
  */
 export type Value =
-  | undefined
-  | Omitted
-  | null
-  | boolean
-  | bigint
-  | number
-  | string
-  | MarkupText
-  | List
-  | ValueMap
-  | Opaque;
+  undefined | Omitted | null | boolean | bigint | number | string | MarkupText | List | ValueMap | Opaque;
 export type List = readonly Value[];
 export type ValueMap = ReadonlyMap<Value, Value>;
 
@@ -174,15 +164,7 @@ export function asCount(value: Value): number {
 
 /** The data that a caller can pass to a template. */
 export type InlineValue =
-  | string
-  | number
-  | bigint
-  | Float
-  | boolean
-  | null
-  | undefined
-  | readonly InlineValue[]
-  | InlineNames;
+  string | number | bigint | Float | boolean | null | undefined | readonly InlineValue[] | InlineNames;
 
 export interface InlineNames {
   readonly [name: string]: InlineValue;

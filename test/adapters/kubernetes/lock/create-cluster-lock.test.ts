@@ -235,7 +235,7 @@ describe("HeldLock.save()", () => {
   });
 });
 
-describe("ClusterLock.read()", () => {
+describe("ClusterLock.read() with any Lease", () => {
   test.each([
     { lacks: "the parts of its digest", change: { digestParts: undefined } },
     { lacks: "its commit", change: { revision: undefined } },

@@ -1,6 +1,6 @@
 /** Two holders never act at the same time, whatever happens to clocks, connections and processes. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { ApiFailure } from "../../../../src/adapters/kubernetes/connection/api-failure.ts";
 import type { CallApi } from "../../../../src/adapters/kubernetes/connection/call-api.ts";
@@ -134,28 +134,23 @@ describe("ClusterLock", () => {
   test("never lets two holders act at once", async () => {
     let takeovers = 0;
     await fc.assert(
-      fc.asyncProperty(
-        fc.array(command, { maxLength: 40, size: "max" }),
-        fates,
-        skews,
-        async (commands, fate, skewMs) => {
-          const world = new World();
-          let asked = 0;
-          const api = leaseApi({ now: () => new Date(world.nowMs), fate: () => fate[asked++] ?? "answer" });
-          const processes = skewMs.map((skew, index) => startProcess(`run-${index}`, skew, world, api.call));
-          let actions = 0;
-          for (const next of commands) {
-            if (next.kind === "pass") await world.pass(next.seconds);
-            else {
-              const process = processes[next.process];
-              if (process === undefined) throw new Error("there are two");
-              takeovers += await perform(next.kind, process, () => ++actions);
-            }
-            await settle();
-            expect(processes.filter(isSureToHold).length).toBeLessThanOrEqual(1);
+      fc.property(fc.array(command, { maxLength: 40, size: "max" }), fates, skews, async (commands, fate, skewMs) => {
+        const world = new World();
+        let asked = 0;
+        const api = leaseApi({ now: () => new Date(world.nowMs), fate: () => fate[asked++] ?? "answer" });
+        const processes = skewMs.map((skew, index) => startProcess(`run-${index}`, skew, world, api.call));
+        let actions = 0;
+        for (const next of commands) {
+          if (next.kind === "pass") await world.pass(next.seconds);
+          else {
+            const process = processes[next.process];
+            if (process === undefined) throw new Error("there are two");
+            takeovers += await perform(next.kind, process, () => ++actions);
           }
-        },
-      ),
+          await settle();
+          expect(processes.filter(isSureToHold).length).toBeLessThanOrEqual(1);
+        }
+      }),
       { numRuns: 300, examples: stories.map((story): Story => [[...story], [], [0, 0]]) },
     );
     expect(takeovers).toBeGreaterThan(20);

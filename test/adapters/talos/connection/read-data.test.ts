@@ -1,5 +1,5 @@
 import { create, toBinary } from "@bufbuild/protobuf";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { createDataReader } from "../../../../src/adapters/talos/connection/create-data-reader.ts";
 import { DataSchema } from "../../../../src/adapters/talos/proto/common/common_pb.ts";
@@ -21,9 +21,9 @@ function read(body: Buffer, cuts: readonly number[] = []): Buffer {
 }
 
 describe("createDataReader()", () => {
-  test("returns the data of all messages, however the body is split", () => {
+  test("returns the data of all messages, however the body is split", async () => {
     const message = fc.tuple(fc.uint8Array({ maxLength: 400 }), fc.option(fc.string(), { nil: undefined }));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(message, { maxLength: 8 }), fc.array(fc.nat()), (messages, cuts) => {
         const body = Buffer.concat(messages.map(([bytes, hostname]) => messageOf(bytes, hostname)));
         const expected = Buffer.concat(messages.map(([bytes]) => bytes));

@@ -1,5 +1,5 @@
 /** Random templates: every statement, operator and common filter, with whitespace control in between. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 const names = ["a", "b", "x", "name", "nope", "ENV"];
 const literals = [

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { UserError } from "../../../../src/shared/errors.ts";
 import { generatedTemplate } from "./generated-template.ts";
@@ -87,7 +87,7 @@ describe("renderTemplate() knows the template line of each output line", () => {
   });
 
   test("renderTemplate() maps each output line to an existing template line", async () => {
-    const property = fc.asyncProperty(generatedTemplate, async (template) => {
+    const property = fc.property(generatedTemplate, async (template) => {
       const lines = template.split("\n").length;
       const rendered = await renderText(template).catch((error: unknown) => {
         if (error instanceof UserError) return { text: "", origins: [] };

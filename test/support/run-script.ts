@@ -1,12 +1,4 @@
 import { execFile } from "node:child_process";
-import { existsSync, realpathSync } from "node:fs";
-import { delimiter, join } from "node:path";
-
-/** Every program of this name on the PATH. */
-export function findPrograms(name: string): readonly string[] {
-  const paths = (process.env["PATH"] ?? "").split(delimiter).map((folder) => join(folder, name));
-  return [...new Set(paths.filter((path) => existsSync(path)).map((path) => realpathSync(path)))];
-}
 
 /** Runs a script as a workflow step does, without this machine's credentials or settings. */
 export function runScript(script: string, cwd: string, variables: Readonly<Record<string, string>> = {}) {
