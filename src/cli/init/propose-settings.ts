@@ -16,7 +16,6 @@ import { isCandidate, readTexts } from "../../desired/layouts/read-texts.ts";
 import type { Texts } from "../../desired/recipes/trace.ts";
 import { proposeClusters, readProposed } from "../../desired/settings/propose-clusters.ts";
 import { maySetVersion } from "../../diff/files/find-version-changes.ts";
-import { ignoreUserError } from "../../shared/errors.ts";
 import { isIpAddress } from "../../talos/fields/ip-address.ts";
 import { findVersions, type VersionMention } from "./find-versions.ts";
 import { withBootstrap } from "./propose-bootstrap.ts";
@@ -161,7 +160,7 @@ async function proposeDrafts(texts: Texts, context: RenderContext): Promise<read
 /** Tries a draft, ignoring its TODOs. `isBuilt` if any node builds. `nodes` is empty unless all have an IP address. */
 async function tryDraft({ name, folder, ...draft }: Proposal, context: RenderContext) {
   const settings = formatSettings([{ ...draft, name, folder, config: { ...draft.config, todo: [] } }]);
-  const [cluster] = (await readProposed(settings, context.files).catch(ignoreUserError)) ?? [];
+  const [cluster] = await readProposed(settings, context.files);
   if (cluster === undefined) return { name, folder, nodes: [], isBuilt: false };
 
   const identified = await identifyNodes(cluster, context);

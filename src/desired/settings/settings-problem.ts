@@ -68,7 +68,7 @@ function wrongChoice(source: SettingsDocument, { path, values }: z.core.$ZodIssu
 
 /** Returns the issue's message, unless it is zod's default. */
 function messageOf(issue: Issue | undefined): string | undefined {
-  return issue === undefined || issue.message === "Invalid input" ? undefined : issue.message;
+  return issue === undefined || issue.message.startsWith("Invalid input") ? undefined : issue.message;
 }
 
 function unknownKey(path: SettingsPath): SettingsProblem {
@@ -84,13 +84,14 @@ const typeNames: Readonly<Record<string, string>> = {
   record: "a map",
   array: "a list",
   boolean: "true or false",
+  int: "a whole number",
 };
 
 function wrongType(source: SettingsDocument, issue: z.core.$ZodIssueInvalidType): SettingsProblem {
   const value = source.document.getIn([...issue.path]);
   if (value === undefined) return { path: issue.path, message: "is missing" };
 
-  const message = `must be ${typeNames[issue.expected] ?? issue.expected}`;
+  const message = messageOf(issue) ?? `must be ${typeNames[issue.expected] ?? issue.expected}`;
   const needsQuotes = issue.expected === "string" && ["boolean", "number"].includes(typeof value);
   const hint = needsQuotes ? `Write it in quotes: ${JSON.stringify(String(value))}.` : undefined;
   return { path: issue.path, message, hint };
