@@ -26,9 +26,9 @@ export interface Usage {
 const bareNodeArgs = ["-e", "0"];
 
 /** Runs Node several times and returns the medians. */
-export async function measureProcess(args: readonly string[], runs: number): Promise<Usage> {
+export async function measureProcess(args: readonly string[], runs: number, exitCode = 0): Promise<Usage> {
   const results: Usage[] = [];
-  for (let run = 0; run < runs; run++) results.push(await runOnce(args));
+  for (let run = 0; run < runs; run++) results.push(await runOnce(args, exitCode));
   return medianUsage(results);
 }
 
@@ -55,12 +55,12 @@ function medianUsage(results: readonly Usage[]): Usage {
 /** The usual baseline. Measure it next to the work, so that both see the same load. */
 export const measureBareNode = () => measureProcess(bareNodeArgs, 9);
 
-async function runOnce(args: readonly string[]): Promise<Usage> {
+async function runOnce(args: readonly string[], exitCode = 0): Promise<Usage> {
   const started = performance.now();
   const preload = ["--require", join(import.meta.dirname, "print-usage.cjs")];
   const child = spawn(process.execPath, [...preload, ...args], { stdio: ["ignore", "ignore", "pipe"] });
   const [output, [code]] = await Promise.all([text(child.stderr), once(child, "close")]);
-  if (code !== 0) throw new Error(`${args.join(" ")} exited with ${code}: ${output}`);
+  if (code !== exitCode) throw new Error(`${args.join(" ")} exited with ${code}: ${output}`);
   const usage: NodeJS.ResourceUsage = JSON.parse(output.slice(output.lastIndexOf("\n")));
   const cpuMs = (usage.userCPUTime + usage.systemCPUTime) / 1000;
   return { tookMs: performance.now() - started, cpuMs, memoryMiB: usage.maxRSS / 1024 };

@@ -11,6 +11,7 @@ import { gateOperation } from "../src/health/gates/gate-operation.ts";
 import type { ClusterObservation } from "../src/health/observation.ts";
 import { observeCluster } from "../src/health/observe-cluster.ts";
 import { rebootOperation } from "../src/operations/reboot/definition.ts";
+import { writeFleet } from "./fleet.ts";
 import { measureBareNode, report, summarise } from "./measure.ts";
 import { startFleet } from "./start-fleet.ts";
 
@@ -18,7 +19,7 @@ const runs = 5;
 
 export async function benchObserve(): Promise<boolean> {
   console.log("\nobservation with new connections (baseline: node -e 0)");
-  const fleet = await startFleet(100);
+  const fleet = await startFleet(writeFleet(100));
   try {
     const nodes = await listNodes(fleet.root);
     // Warm-up.

@@ -53,7 +53,7 @@ export async function benchPlan(): Promise<boolean> {
 }
 
 async function measureFleet(count: number, runs: number) {
-  const { root, stop } = await startFleet(count);
+  const { root, stop } = await startFleet(writeFleet(count));
   const args = [cli, "diff", "all", "--root", root, "--talosconfig", join(root, "talosconfig"), "--json"];
   return measureProcess(args, runs).finally(stop);
 }

@@ -1,6 +1,7 @@
 /** `npm run bench [name…]`. Each budget is a ratio to a baseline. Exits with 1 if one is exceeded. */
 
 import { benchBot } from "./bot.ts";
+import { benchDiff } from "./diff.ts";
 import { benchMerge } from "./merge.ts";
 import { benchNode } from "./node.ts";
 import { benchObserve } from "./observe.ts";
@@ -22,6 +23,7 @@ const benches = new Map(
     render: benchRender,
     node: benchNode,
     plan: benchPlan,
+    diff: benchDiff,
     surprises: benchSurprises,
     observe: benchObserve,
     snapshot: benchSnapshot,

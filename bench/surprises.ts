@@ -8,6 +8,7 @@ import { readSettings } from "../src/desired/settings/read-settings.ts";
 import { openCluster } from "../src/open-cluster.ts";
 import { type OperationSpec, prepareOperation } from "../src/operations/operate.ts";
 import { recordedCommand } from "../src/operations/recorded-command.ts";
+import { writeFleet } from "./fleet.ts";
 import { report, summarise } from "./measure.ts";
 import { startFleet } from "./start-fleet.ts";
 
@@ -20,7 +21,7 @@ export async function benchSurprises(): Promise<boolean> {
 }
 
 async function measure(count: number): Promise<boolean> {
-  const { root, stop } = await startFleet(count);
+  const { root, stop } = await startFleet(writeFleet(count));
   const base = await openWorkspace(root);
   const files = withSysctl(base);
   const [settings] = (await readSettings(base, { signal })).clusters;
