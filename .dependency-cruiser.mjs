@@ -77,6 +77,11 @@ const guards = [
     { pathNot: inside("operations/(restore|reset-cluster)") },
     { path: "^src/operations/steps/wipe-without-quorum\\.ts$" },
   ),
+  forbid(
+    "only the CLI's shutdown-cluster powers nodes off without the lock, the gates and the storage",
+    { pathNot: "^src/(operations/shutdown-cluster/|cli/commands/shutdown-cluster\\.ts$)" },
+    { path: inside("operations/shutdown-cluster") },
+  ),
   forbid("init and migrate work on files alone", { path: inside("cli/(init|migrate)") }, { path: inside("adapters") }),
   forbid(
     "a report can't start an operation",

@@ -168,6 +168,19 @@ export async function openUninstallAccess(cluster: Cluster, nodes: readonly Node
   };
 }
 
+/** Opens the access that `shutdown-cluster` needs, without secret stores, notifications or the lock. The caller closes it. */
+export async function openShutdownAccess(cluster: Cluster, nodes: readonly Node[], options: ClusterOptions) {
+  const { talos, kubernetes, close } = await connect(cluster, nodes, options);
+  return {
+    nodes: talos.nodes,
+    machines: talos.machines,
+    power: { shutdown: talos.control.shutdown },
+    kubernetes: kubernetes.probe,
+    kubernetesControl: kubernetes.control,
+    close,
+  };
+}
+
 /** Opens the stored snapshots. Reads the talosconfig, but doesn't contact any node. */
 export async function openSnapshotSource(cluster: Cluster, options: ClusterOptions): Promise<SnapshotSource> {
   const { signer } = await openTalos(cluster, options);

@@ -18,7 +18,7 @@ export const commandGroups: Readonly<Record<string, readonly string[]>> = {
   Configs: ["render", "validate", "schematic", "redact"],
   Cluster: ["health", "history", "upgrade-k8s", "lock", "unlock"],
   Nodes: ["join", "replace", "rollback", "reset", "shutdown"],
-  Provisioning: ["bootstrap", "restore", "reset-cluster", "download-image"],
+  Provisioning: ["bootstrap", "restore", "reset-cluster", "shutdown-cluster", "download-image"],
   etcd: ["etcd status", "etcd snapshot", "etcd snapshots", "etcd defrag"],
   Credentials: ["kubeconfig", "talosconfig", "renew"],
   Other: ["completion", "help"],

@@ -98,6 +98,23 @@ export const cliCommandTable: readonly CliCommandSpec[] = [
     load: () => import("./commands/setup.ts"),
   },
   {
+    name: "shutdown-cluster",
+    risk: "destroy",
+    summary: "power off all nodes",
+    description:
+      "Stops the apps with volumes, then the workers, then the control plane. No budget, lock or failure stops it.\nExit code: 0 if every node is off, 1 if any may still be on, 2 for --dry-run.",
+    options: [
+      { flags: "--confirm <cluster>", description: "the cluster's name, to confirm the command" },
+      { flags: "--dry-run", description: "show the plan without changing anything" },
+      { flags: "-y, --yes", description: "skip the confirmation prompt; also needs --confirm" },
+    ],
+    examples: [
+      { line: "shutdown-cluster --dry-run", does: "list the nodes in their order" },
+      { line: "shutdown-cluster --yes --confirm main", does: "power off from a script" },
+    ],
+    load: () => import("./commands/shutdown-cluster.ts"),
+  },
+  {
     name: "uninstall",
     risk: "destroy",
     summary: "remove talos-chatops from the repository, the clusters and the nodes",

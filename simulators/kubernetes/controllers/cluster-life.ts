@@ -185,8 +185,10 @@ export class ClusterLife {
     return server.static.authorizers.includes("Node");
   }
 
-  /** The work goes on during an election, so that tests don't wait for it. It stops only if no instance can lead. */
+  /** The work goes on during an election, so that tests don't wait for it. It stops only if no instance can or may lead. */
   #canLead(component: ElectedComponent): boolean {
+    if (this.#elections[electedComponents.indexOf(component)]?.isHeldByClient) return false;
+
     const failures = this.kubelets.map((kubelet) => kubelet.static.failsAsLeader(component));
     return failures.includes(false) || !failures.includes(true);
   }

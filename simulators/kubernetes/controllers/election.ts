@@ -41,6 +41,13 @@ export class Election {
     if (next !== undefined && (lease === undefined || this.#isFree(lease))) this.#acquire(next, lease);
   }
 
+  /** A client that is no candidate has taken the Lease, and the last leader has exited. */
+  get isHeldByClient(): boolean {
+    const lease = this.#lease();
+    const isTaken = lease !== undefined && /^[^_]+$/.test(holderOf(lease));
+    return isTaken && !this.#options.candidates().some(({ isOutgoingLeader }) => isOutgoingLeader);
+  }
+
   /** Catches up on the leader's renewals. A timer for them would keep a fast simulation busy. */
   renew(): void {
     const { api, component } = this.#options;

@@ -53,6 +53,11 @@ export class LeaseHolder {
     return this.isBackingOff && this.#wasReplaced;
   }
 
+  /** Another name is in its lease, and it works until it gives up renewing. */
+  get isOutgoingLeader(): boolean {
+    return this.#wasReplaced && !this.isBackingOff;
+  }
+
   /** Call this when the API may have come or gone. */
   follow(): void {
     if (this.isBackingOff) return;

@@ -1,5 +1,6 @@
 import type { OperationCommandOf } from "../../chatops/command.ts";
 import type { Node } from "../../desired/cluster/cluster.ts";
+import type { GateFinding } from "../../health/gate.ts";
 import { planNodes } from "../engine/plan-nodes.ts";
 import type { OperationDefinition } from "../engine/planning/operation-definition.ts";
 import { factsOf, type NodeTask, rebootedSince } from "../execution/node-task.ts";
@@ -10,11 +11,25 @@ import { waitUntilGone } from "../steps/wait-for-node.ts";
 export const shutdownOperation: OperationDefinition<OperationCommandOf<"shutdown">> = {
   traits: { lock: "optional", otherRoles: ["os:operator"], nodesMayStayDown: true },
 
-  plan: (spec, inputs, ports, abortable) =>
-    planNodes(spec, inputs, ports, abortable, {
+  async plan(spec, inputs, ports, abortable) {
+    const plan = await planNodes(spec, inputs, ports, abortable, {
       planNode: (node) => shutdownNode(node, spec.command),
-    }),
+    });
+
+    const isAnotherDown = inputs.observation.nodes.some(
+      ({ node, reading }) => reading.kind !== "read" && !inputs.ordered.some(({ name }) => name === node.name),
+    );
+    if (!isAnotherDown) return plan;
+    return { ...plan, prepared: { ...plan.prepared, findings: plan.prepared.findings.map(pointToWholeCluster) } };
+  },
 };
+
+function pointToWholeCluster(finding: GateFinding): GateFinding {
+  if (finding.severity !== "error") return finding;
+  return { ...finding, hint: `${finding.hint ?? ""} ${wholeClusterHint}`.trim() };
+}
+
+const wholeClusterHint = "To power off all nodes, run `talos-chatops shutdown-cluster` in a terminal.";
 
 function shutdownNode(node: Node, { force }: { readonly force: boolean }): NodeTask {
   return {

@@ -22,6 +22,7 @@ export class AppScheduler {
   /** Names of the pods that ran on a tainted node, and so tolerate its taint. */
   readonly #tolerating = new Set<string>();
   #serial = 0;
+  #pausedUntil = 0;
 
   constructor(world: World) {
     this.#world = world;
@@ -41,8 +42,15 @@ export class AppScheduler {
     this.schedule();
   }
 
+  /** Places no pod for this long, as while no scheduler holds the Lease. */
+  pause(ms: number): void {
+    this.#pausedUntil = this.#world.time.now() + ms;
+    this.#world.time.after(ms, () => this.schedule());
+  }
+
   /** Starts each waiting pod on the emptiest node that takes it. */
   schedule(): void {
+    if (this.#world.time.now() < this.#pausedUntil) return;
     this.#unplaced = this.#unplaced.filter((waiting) => {
       const hosts = this.#world.nodes.filter((one) => this.#takes(one, waiting));
       const [host] = hosts.sort((one, other) => one.pods.length - other.pods.length);

@@ -153,6 +153,12 @@ export class Longhorn implements StorageSystem, LonghornVolume {
     return volume;
   }
 
+  /** The volumes whose pod has left the node, but which are still attached to it. */
+  detachingFrom(node: string): readonly string[] {
+    const detaching = this.volumes.filter((volume) => this.#detachingFrom(volume)?.node.name === node);
+    return detaching.map(({ volumeName }) => volumeName);
+  }
+
   /** Fails a replica once, as a network timeout would. It is rebuilt as soon as it can be. */
   failReplica(node: string, volume: LonghornVolume = this): void {
     for (const replica of this.#replicasOf(volume, "healthy", "rebuilding")) {

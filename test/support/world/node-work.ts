@@ -142,6 +142,7 @@ export class NodeWork {
     const now = this.#world.time.now();
     const { one } = this.#terms.get(component) ?? {};
     this.#terms.set(component, { holder: "talos-chatops", one, from: now, endedAt: now });
+    if (component === "kube-scheduler") this.#world.apps.pause(leaseMs);
   }
 
   #endOf({ one, process, from }: Term, component: ElectedComponent): number | undefined {

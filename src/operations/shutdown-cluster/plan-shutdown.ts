@@ -1,0 +1,94 @@
+/** The nodes of the settings come in. The plan of `shutdown-cluster` goes out, even if nothing can be read. */
+
+import pMap from "p-map";
+import type { Node } from "../../desired/cluster/cluster.ts";
+import type { IdentifiedNode } from "../../desired/layouts/identify-nodes.ts";
+import type { MachineProbe } from "../../health/bare-machine.ts";
+import type { KubernetesFacts, KubernetesNode } from "../../health/observation.ts";
+import type { Abortable, KubernetesProbe, NodeProbe } from "../../health/probes.ts";
+import { UserError } from "../../shared/errors.ts";
+import type { Clock } from "../ports/clock.ts";
+import type { KubernetesControl } from "../ports/kubernetes-control.ts";
+import type { PowerControl } from "../ports/node-control.ts";
+import { listApps } from "./stop-apps.ts";
+import { tryBriefly } from "./try-briefly.ts";
+
+export interface ShutdownPorts {
+  readonly nodes: NodeProbe;
+  readonly machines: Pick<MachineProbe, "inspect">;
+  readonly power: Pick<PowerControl, "shutdown">;
+  readonly kubernetes: KubernetesProbe;
+  readonly kubernetesControl: Pick<KubernetesControl, "deletePod" | "startElection" | "volumesOn">;
+  readonly clock: Clock;
+}
+
+export interface ShutdownPlan {
+  /** Workers first. Includes the nodes that only Kubernetes lists. */
+  readonly nodes: readonly { readonly node: Node; readonly isReachable: boolean }[];
+  /** The nodes that can't be shut down, because their address or role is unknown. */
+  readonly unidentified: readonly { readonly name: string; readonly error: UserError }[];
+  /** How many pods are stopped ahead of the nodes. Undefined if Kubernetes can't be read. */
+  readonly appCount: number | undefined;
+}
+
+/**
+ * Reads which nodes and apps are running. It takes no lock and runs no gate, because a battery doesn't wait.
+ *
+ * @throws UserError `credential_invalid` if the talosconfig's role can't shut a node down
+ */
+export async function planShutdown(
+  identified: readonly IdentifiedNode[],
+  ports: ShutdownPorts,
+  { signal }: Abortable,
+): Promise<ShutdownPlan> {
+  requireRole(ports.nodes);
+
+  const timing = { clock: ports.clock, signal };
+  const observe = async (node: Node) => {
+    const reading = await tryBriefly((limit) => ports.nodes.observe(node, limit), timing);
+    const facts = reading?.kind === "read" ? reading.facts : undefined;
+    return { node, isReachable: facts !== undefined, kubernetesName: facts?.kubernetesName ?? node.name };
+  };
+
+  const known = identified.flatMap((node) => ("error" in node ? [] : node));
+  const [listed, reading] = await Promise.all([
+    pMap(known, observe),
+    tryBriefly((limit) => ports.kubernetes.observe(limit), timing),
+  ]);
+  const kubernetes = reading?.kind === "read" ? reading.facts : undefined;
+  const nodes = [...listed, ...(await pMap(findUnlisted(kubernetes, listed), observe))];
+
+  const isWorker = ({ node }: { readonly node: Node }) => Number(node.role === "worker");
+  const hasAddress = (name: string) => nodes.some(({ node }) => node.name === name);
+  return {
+    nodes: nodes.toSorted((a, b) => isWorker(b) - isWorker(a)),
+    unidentified: identified.flatMap((node) => ("error" in node && !hasAddress(node.name) ? node : [])),
+    appCount: kubernetes && listApps(kubernetes).length,
+  };
+}
+
+function requireRole({ access: { roles } }: NodeProbe): void {
+  if (roles.includes("os:admin") || roles.includes("os:operator")) return;
+  throw new UserError("Cannot shut down the cluster: the talosconfig has neither the role os:admin nor os:operator", {
+    code: "credential_invalid",
+    hint: "Use a talosconfig with os:admin, which can also stop the apps first.",
+  });
+}
+
+/** Finds the nodes that belong to the cluster but aren't in the settings, as in an outdated checkout. */
+function findUnlisted(
+  kubernetes: KubernetesFacts | undefined,
+  listed: readonly { readonly node: Node; readonly kubernetesName: string }[],
+): readonly Node[] {
+  const names = new Set(listed.map(({ kubernetesName }) => kubernetesName));
+  const addresses = new Set(listed.map(({ node }) => node.address));
+  const isListed = (node: KubernetesNode) => names.has(node.name) || node.addresses.some((one) => addresses.has(one));
+
+  return (kubernetes?.nodes ?? [])
+    .filter((node) => !isListed(node))
+    .map(({ name, controlPlane, addresses: [address = name] }) => ({
+      name,
+      role: controlPlane ? "controlplane" : "worker",
+      address,
+    }));
+}
