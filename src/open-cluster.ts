@@ -170,7 +170,14 @@ export async function openUninstallAccess(cluster: Cluster, nodes: readonly Node
 
 /** Opens the access that `shutdown-cluster` needs, without secret stores, notifications or the lock. The caller closes it. */
 export async function openShutdownAccess(cluster: Cluster, nodes: readonly Node[], options: ClusterOptions) {
-  const { talos, kubernetes, close } = await connect(cluster, nodes, options);
+  // Ask all nodes at once, because there is no time to wait for a dead one.
+  const raceForKubeconfig: typeof readKubeconfig = (talos, controlPlane) =>
+    Promise.any(controlPlane.map((node) => readKubeconfig(talos, [node], options))).catch(
+      ({ errors }: AggregateError) =>
+        errors.length > 0 ? Promise.reject(errors[0]) : readKubeconfig(talos, [], options),
+    );
+
+  const { talos, kubernetes, close } = await connect(cluster, nodes, options, raceForKubeconfig);
   return {
     nodes: talos.nodes,
     machines: talos.machines,
@@ -269,13 +276,18 @@ export async function issueTalosconfig(
   return fromControlPlane("a talosconfig", nodes, issue, options.signal).finally(() => talos.close());
 }
 
-async function connect(cluster: Cluster, nodes: readonly Node[], options: ClusterOptions) {
+async function connect(
+  cluster: Cluster,
+  nodes: readonly Node[],
+  options: ClusterOptions,
+  kubeconfigOf = readKubeconfig,
+) {
   const { connectKubernetes } = await import("./adapters/kubernetes/connect-kubernetes.ts");
   const talos = await openTalos(cluster, options);
 
   const controlPlane = nodes.filter(({ role }) => role === "controlplane");
   const kubernetes = connectKubernetes({
-    kubeconfig: () => readKubeconfig(talos, controlPlane, options),
+    kubeconfig: () => kubeconfigOf(talos, controlPlane, options),
     servers: controlPlane.map(({ address }) => address),
     addressesOf: async (server, signal) => {
       const node = controlPlane.find(({ address }) => address === server);

@@ -6,7 +6,7 @@ import { exampleRepository } from "../support/example-repository.ts";
 import { runCli } from "../support/run-cli.ts";
 import { saveTalosconfig } from "../support/save-talosconfig.ts";
 
-const speed = 3;
+const speed = 10;
 
 test("shutdown-cluster powers all nodes off, and they come back without a command", async () => {
   const { root } = await exampleRepository("talos-v1.13");

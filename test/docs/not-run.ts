@@ -6,11 +6,8 @@ export const notRun: readonly (readonly [lines: RegExp, reason: string])[] = [
   ],
   [/^npm (start|run playground)$/, "they run until you stop them; test/playground/ starts them"],
   [/^npm run docs$/, "it runs until you stop it; .ci/run builds the same site"],
-  [/^npm exec -- node test\/real\//, "it needs the real programs, and opens a shell"],
-  [
-    /^npm exec -- node scripts\/(template|patch|compare-schema)\.ts /,
-    "they name no real file; test/scripts/ runs them",
-  ],
+  [/^node test\/real\//, "it needs the real programs, and opens a shell"],
+  [/^node scripts\/(template|patch|compare-schema)\.ts /, "they name no real file; test/scripts/ runs them"],
   [/^npm run (build|format|generate:\w+)$/, "they rewrite the checkout"],
   [/^npm run release:prepare\b/, "it rewrites the checkout; test/contract/publisher.test.ts tests its rules"],
   [/^npm run (fuzz|explore|interrupt|outages|bench)\b/, "they take minutes; test/fuzz/ runs fewer cases"],
@@ -33,7 +30,6 @@ export const notRun: readonly (readonly [lines: RegExp, reason: string])[] = [
   [/^age(-keygen)? /, "npm ci doesn't install age"],
   [/^talosctl (edit|reboot) /, "they need talosctl, and move a real node to another address"],
   [/ rescued\b/, "they need talosctl and the files of a real etcd"],
-  [/^npm (run|sbom|exec -- node script\.ts)$/, "they describe npm, and name no real script"],
   [/,u-local /, "the simulated nodes have no user volumes"],
   [/^\/talos (upgrde all|approve)$/, "a deliberate typo, and a command's name in a sentence"],
 ];

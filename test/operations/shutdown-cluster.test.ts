@@ -1,4 +1,4 @@
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 import { planShutdown, type ShutdownPorts } from "../../src/operations/shutdown-cluster/plan-shutdown.ts";
 import { shutdownCluster } from "../../src/operations/shutdown-cluster/shutdown-cluster.ts";
 import { UserError } from "../../src/shared/errors.ts";
@@ -29,6 +29,12 @@ async function shutDown(
   listed = world.nodes.map(({ node }) => node),
 ) {
   const { control, ...opened } = openPorts(world, world.process("ups"));
+  vi.spyOn(AbortSignal, "timeout").mockImplementation((ms) => {
+    const limit = new AbortController();
+    world.time.after(ms, () => limit.abort());
+    return limit.signal;
+  });
+
   const start = world.time.now();
   const seconds = () => (world.time.now() - start) / 1000;
   const requests: { name: string; seconds: number; apps: string[] }[] = [];
@@ -100,6 +106,17 @@ describe("shutdownCluster()", () => {
     const { states, seconds } = await shutDown(world);
     expect(states).toEqual({ ...allOff, w1: "unreachable" });
     expect(seconds).toBeLessThan(30);
+  });
+
+  test("waits for a node that is cut off for a moment", async () => {
+    const world = createWorld();
+    addApp(world, "m1", "wiki");
+    world.time.after(14_000, () => world.unreachable.add("w1"));
+    world.time.after(40_000, () => world.unreachable.delete("w1"));
+
+    const { states, requests } = await shutDown(world);
+    expect(states).toEqual(allOff);
+    expect(requests[0]?.name).toBe("w1");
   });
 
   test.each([0, 1, 2])("goes on if Kubernetes hangs after %i reads", async (answered) => {

@@ -39,13 +39,12 @@ export interface ShutdownPlan {
 export async function planShutdown(
   identified: readonly IdentifiedNode[],
   ports: ShutdownPorts,
-  { signal }: Abortable,
+  abortable: Abortable,
 ): Promise<ShutdownPlan> {
   requireRole(ports.nodes);
 
-  const timing = { clock: ports.clock, signal };
   const observe = async (node: Node) => {
-    const reading = await tryBriefly((limit) => ports.nodes.observe(node, limit), timing);
+    const reading = await tryBriefly((limit) => ports.nodes.observe(node, limit), abortable);
     const facts = reading?.kind === "read" ? reading.facts : undefined;
     return { node, isReachable: facts !== undefined, kubernetesName: facts?.kubernetesName ?? node.name };
   };
@@ -53,7 +52,7 @@ export async function planShutdown(
   const known = identified.flatMap((node) => ("error" in node ? [] : node));
   const [listed, reading] = await Promise.all([
     pMap(known, observe),
-    tryBriefly((limit) => ports.kubernetes.observe(limit), timing),
+    tryBriefly((limit) => ports.kubernetes.observe(limit), abortable),
   ]);
   const kubernetes = reading?.kind === "read" ? reading.facts : undefined;
   const nodes = [...listed, ...(await pMap(findUnlisted(kubernetes, listed), observe))];

@@ -1,10 +1,10 @@
 /** Shuts one node down, and follows it until it is off. */
 
 import type { Node } from "../../desired/cluster/cluster.ts";
+import type { Abortable } from "../../health/probes.ts";
 import { UserError } from "../../shared/errors.ts";
-import { type Timing, withTimeout } from "../execution/poll.ts";
 import type { ShutdownPorts } from "./plan-shutdown.ts";
-import { answerSeconds, tryBriefly } from "./try-briefly.ts";
+import { callBriefly, tryBriefly } from "./try-briefly.ts";
 
 export type PowerState =
   /** The node hasn't accepted the shutdown and doesn't answer, so it may be on or off. */
@@ -26,12 +26,12 @@ export async function advancePowerOff(
   node: Node,
   state: PowerState,
   ports: ShutdownPorts,
-  timing: Timing,
+  abortable: Abortable,
 ): Promise<PowerState> {
   // The direct read still reaches a node after the endpoints that forward calls to it have gone off.
   const [status, machine] = await Promise.all([
-    tryBriefly((limit) => ports.nodes.machineStatus(node, limit), timing),
-    tryBriefly((limit) => ports.machines.inspect(node, limit), timing),
+    tryBriefly((limit) => ports.nodes.machineStatus(node, limit), abortable),
+    tryBriefly((limit) => ports.machines.inspect(node, limit), abortable),
   ]);
 
   const isSilent = status === undefined && (machine === undefined || machine.kind === "unreachable");
@@ -40,18 +40,16 @@ export async function advancePowerOff(
   if (status === undefined && machine?.kind === "maintenance") return { kind: "maintenance" };
 
   const isStopping = status === undefined ? state.kind === "stopping" : status.stage === "shutting down";
-  return isStopping ? { kind: "stopping", isSilent } : requestShutdown(node, ports, timing);
+  return isStopping ? { kind: "stopping", isSilent } : requestShutdown(node, ports, abortable);
 }
 
 /**
  * Skips Talos' drain, which would wait for disruption budgets. The kubelet still stops the pods gracefully.
  * See `Shutdown` in Talos v1.13.9, internal/app/machined/pkg/runtime/v1alpha1/v1alpha1_sequencer.go.
  */
-async function requestShutdown(node: Node, { power }: ShutdownPorts, timing: Timing): Promise<PowerState> {
+async function requestShutdown(node: Node, { power }: ShutdownPorts, abortable: Abortable): Promise<PowerState> {
   try {
-    await withTimeout("The request", timing, answerSeconds, (signal) =>
-      power.shutdown(node, { force: true }, { signal }),
-    );
+    await callBriefly((limit) => power.shutdown(node, { force: true }, limit), abortable);
     return { kind: "stopping", isSilent: false };
   } catch (error) {
     if (!(error instanceof UserError)) throw error;

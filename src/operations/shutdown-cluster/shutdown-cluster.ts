@@ -6,7 +6,7 @@
 
 import type { Node } from "../../desired/cluster/cluster.ts";
 import type { Abortable } from "../../health/probes.ts";
-import { poll, type Timing } from "../execution/poll.ts";
+import { poll } from "../execution/poll.ts";
 import type { ShutdownPlan, ShutdownPorts } from "./plan-shutdown.ts";
 import { advancePowerOff, type PowerState } from "./power-off.ts";
 import { type AppsOutcome, pauseScheduler, stopApps } from "./stop-apps.ts";
@@ -26,6 +26,8 @@ export interface ShutdownResult {
 const workersMs = 60_000;
 /** How long to follow the control plane. Talos gives pods that don't stop several minutes before it kills them. */
 const controlPlaneMs = 300_000;
+/** How long to wait for a node that answered for the plan, but has gone silent since. */
+const returnMs = 60_000;
 const pauseMs = 1_000;
 
 /** Executes the plan, and returns each node's last state. */
@@ -53,6 +55,18 @@ export async function shutdownCluster(
     }
   };
 
+  const awaited: (() => boolean)[] = [];
+  const shutDownTogether = async (nodes: ShutdownPlan["nodes"], limitMs: number) => {
+    const startedAt = timing.clock.now();
+    for (const { node, isReachable } of nodes) {
+      keepRunning(follow(node));
+      const mayReturn = () => isReachable && timing.clock.now() < startedAt + returnMs;
+      awaited.push(() => isSettled(states.get(node), mayReturn()));
+    }
+    const isDone = async () => awaited.every((isNodeDone) => isNodeDone()) || undefined;
+    await poll(isDone, { ...timing, intervalMs: pauseMs / 4 }, limitMs / 1000);
+  };
+
   try {
     let apps: AppsOutcome = plan.appCount === undefined ? "unknown" : "stopped";
     if (plan.appCount) {
@@ -63,13 +77,13 @@ export async function shutdownCluster(
     }
 
     // Calls to a worker go through the control plane. A worker that is late or comes back is still followed afterward.
+    const { worker: workers = [], controlplane: controlPlanes = [] } = Object.groupBy(
+      plan.nodes,
+      ({ node }) => node.role,
+    );
+    await shutDownTogether(workers, workersMs);
+    await shutDownTogether(controlPlanes, controlPlaneMs);
     const nodes = plan.nodes.map(({ node }) => node);
-    const { worker: workers = [], controlplane: controlPlanes = [] } = Object.groupBy(nodes, ({ role }) => role);
-    for (const node of workers) keepRunning(follow(node));
-    await waitUntil(() => workers.every((node) => isSettled(states.get(node))), workersMs, timing);
-
-    for (const node of controlPlanes) keepRunning(follow(node));
-    await waitUntil(() => nodes.every((node) => isSettled(states.get(node))), controlPlaneMs, timing);
     return { apps, nodes: new Map(nodes.map((node) => [node, states.get(node) ?? { kind: "unreachable" }])) };
   } finally {
     finished.abort();
@@ -78,10 +92,6 @@ export async function shutdownCluster(
 }
 
 /** Checks whether waiting for the node is pointless. */
-function isSettled(state: PowerState | undefined): boolean {
-  return state?.kind === "off" || state?.kind === "unreachable" || state?.kind === "maintenance";
-}
-
-async function waitUntil(isDone: () => boolean, limitMs: number, timing: Timing): Promise<void> {
-  await poll(async () => isDone() || undefined, { ...timing, intervalMs: pauseMs / 4 }, limitMs / 1000);
+function isSettled(state: PowerState | undefined, mayReturn: boolean): boolean {
+  return state?.kind === "unreachable" ? !mayReturn : state?.kind === "off" || state?.kind === "maintenance";
 }

@@ -1,11 +1,22 @@
 import type { Abortable } from "../../health/probes.ts";
-import { ignoreUserError } from "../../shared/errors.ts";
-import { type Timing, withTimeout } from "../execution/poll.ts";
+import { ignoreUserError, UserError } from "../../shared/errors.ts";
+import { untilAborted } from "../../shared/network.ts";
 
 /** The longest that a shutdown waits for one answer. */
-export const answerSeconds = 10;
+const answerMs = 10_000;
+
+/** Makes a call with a short time limit. @throws UserError `timeout`, or what the call throws */
+export async function callBriefly<T>(call: (limit: Abortable) => Promise<T>, { signal }: Abortable): Promise<T> {
+  const limited = AbortSignal.any([signal, AbortSignal.timeout(answerMs)]);
+  try {
+    return await untilAborted(() => call({ signal: limited }), limited);
+  } catch (error) {
+    signal.throwIfAborted();
+    throw limited.aborted ? new UserError("It didn't answer in time", { code: "timeout" }) : error;
+  }
+}
 
 /** Makes a call that the shutdown can do without. Returns undefined if it fails or takes too long. */
-export function tryBriefly<T>(call: (limit: Abortable) => Promise<T>, timing: Timing): Promise<T | undefined> {
-  return withTimeout("The call", timing, answerSeconds, (signal) => call({ signal })).catch(ignoreUserError);
+export function tryBriefly<T>(call: (limit: Abortable) => Promise<T>, abortable: Abortable): Promise<T | undefined> {
+  return callBriefly(call, abortable).catch(ignoreUserError);
 }
