@@ -51,7 +51,7 @@ export const connectTimeoutCode = "KUBERNETES_CONNECT_TIMEOUT";
 export const callTimeoutCode = "KUBERNETES_CALL_TIMEOUT";
 export const responseTooLargeCode = "KUBERNETES_RESPONSE_TOO_LARGE";
 
-const codedError = (code: string): Error => Object.assign(new Error(code), { code });
+export const codedError = (code: string): Error => Object.assign(new Error(code), { code });
 
 /**
  * Sends one request to one server, and returns the response, whatever its status.
