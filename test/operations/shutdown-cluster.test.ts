@@ -1,6 +1,7 @@
 import { describe, expect, test, vi } from "vitest";
-import { planShutdown, type ShutdownPorts } from "../../src/operations/shutdown-cluster/plan-shutdown.ts";
+import { planShutdown } from "../../src/operations/shutdown-cluster/plan-shutdown.ts";
 import { shutdownCluster } from "../../src/operations/shutdown-cluster/shutdown-cluster.ts";
+import type { ShutdownPorts } from "../../src/operations/shutdown-cluster/shutdown-ports.ts";
 import { UserError } from "../../src/shared/errors.ts";
 import { Longhorn } from "../support/world/longhorn.ts";
 import { openPorts } from "../support/world/open-ports.ts";

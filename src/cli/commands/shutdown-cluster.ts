@@ -3,13 +3,10 @@
 import { realClock } from "../../adapters/clock/real-clock.ts";
 import { identifyNodes } from "../../desired/layouts/identify-nodes.ts";
 import { openShutdownAccess } from "../../open-cluster.ts";
-import {
-  planShutdown,
-  type ShutdownPlan,
-  type ShutdownPorts,
-} from "../../operations/shutdown-cluster/plan-shutdown.ts";
+import { planShutdown, type ShutdownPlan } from "../../operations/shutdown-cluster/plan-shutdown.ts";
 import type { PowerState } from "../../operations/shutdown-cluster/power-off.ts";
 import { type ShutdownListener, shutdownCluster } from "../../operations/shutdown-cluster/shutdown-cluster.ts";
+import type { ShutdownPorts } from "../../operations/shutdown-cluster/shutdown-ports.ts";
 import { UserError } from "../../shared/errors.ts";
 import { logText, plural, roleText } from "../../shared/plain-text.ts";
 import type { CommandCall, ExitCode } from "../terminal/command.ts";

@@ -3,24 +3,12 @@
 import pMap from "p-map";
 import type { Node } from "../../desired/cluster/cluster.ts";
 import type { IdentifiedNode } from "../../desired/layouts/identify-nodes.ts";
-import type { MachineProbe } from "../../health/bare-machine.ts";
 import type { KubernetesFacts, KubernetesNode } from "../../health/observation.ts";
-import type { Abortable, KubernetesProbe, NodeProbe } from "../../health/probes.ts";
+import type { Abortable, NodeProbe } from "../../health/probes.ts";
 import { UserError } from "../../shared/errors.ts";
-import type { Clock } from "../ports/clock.ts";
-import type { KubernetesControl } from "../ports/kubernetes-control.ts";
-import type { PowerControl } from "../ports/node-control.ts";
+import type { ShutdownPorts } from "./shutdown-ports.ts";
 import { listApps } from "./stop-apps.ts";
 import { tryBriefly } from "./try-briefly.ts";
-
-export interface ShutdownPorts {
-  readonly nodes: NodeProbe;
-  readonly machines: Pick<MachineProbe, "inspect">;
-  readonly power: Pick<PowerControl, "shutdown">;
-  readonly kubernetes: KubernetesProbe;
-  readonly kubernetesControl: Pick<KubernetesControl, "deletePod" | "startElection" | "volumesOn">;
-  readonly clock: Clock;
-}
 
 export interface ShutdownPlan {
   /** Workers first. Includes the nodes that only Kubernetes lists. */

@@ -3,7 +3,7 @@
 import type { Node } from "../../desired/cluster/cluster.ts";
 import type { Abortable } from "../../health/probes.ts";
 import { UserError } from "../../shared/errors.ts";
-import type { ShutdownPorts } from "./plan-shutdown.ts";
+import type { ShutdownPorts } from "./shutdown-ports.ts";
 import { callBriefly, tryBriefly } from "./try-briefly.ts";
 
 export type PowerState =

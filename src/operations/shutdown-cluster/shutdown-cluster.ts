@@ -7,8 +7,9 @@
 import type { Node } from "../../desired/cluster/cluster.ts";
 import type { Abortable } from "../../health/probes.ts";
 import { poll } from "../execution/poll.ts";
-import type { ShutdownPlan, ShutdownPorts } from "./plan-shutdown.ts";
+import type { ShutdownPlan } from "./plan-shutdown.ts";
 import { advancePowerOff, type PowerState } from "./power-off.ts";
+import type { ShutdownPorts } from "./shutdown-ports.ts";
 import { type AppsOutcome, pauseScheduler, stopApps } from "./stop-apps.ts";
 
 export interface ShutdownListener {

@@ -13,7 +13,7 @@ import type { KubernetesFacts, KubernetesPod } from "../../health/observation.ts
 import { findServedStorage } from "../../health/operators/table.ts";
 import { ignoreUserError } from "../../shared/errors.ts";
 import type { Timing } from "../execution/poll.ts";
-import type { ShutdownPorts } from "./plan-shutdown.ts";
+import type { ShutdownPorts } from "./shutdown-ports.ts";
 import { tryBriefly } from "./try-briefly.ts";
 
 /** `still-running`: a pod or a volume outlasted its time. `unknown`: Kubernetes stopped answering. */

@@ -1,6 +1,5 @@
 import type { Abortable } from "../../health/probes.ts";
 import { ignoreUserError, UserError } from "../../shared/errors.ts";
-import { untilAborted } from "../../shared/network.ts";
 
 /** The longest that a shutdown waits for one answer. */
 const answerMs = 10_000;
@@ -8,8 +7,12 @@ const answerMs = 10_000;
 /** Makes a call with a short time limit. @throws UserError `timeout`, or what the call throws */
 export async function callBriefly<T>(call: (limit: Abortable) => Promise<T>, { signal }: Abortable): Promise<T> {
   const limited = AbortSignal.any([signal, AbortSignal.timeout(answerMs)]);
+  limited.throwIfAborted();
+  const overdue = Promise.withResolvers<never>();
+  limited.onabort = overdue.reject;
+
   try {
-    return await untilAborted(() => call({ signal: limited }), limited);
+    return await Promise.race([call({ signal: limited }), overdue.promise]);
   } catch (error) {
     signal.throwIfAborted();
     throw limited.aborted ? new UserError("It didn't answer in time", { code: "timeout" }) : error;
