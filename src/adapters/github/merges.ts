@@ -62,6 +62,17 @@ export async function* listPushes(
   return oldestOfFullPage?.at ?? beginningOfHistory;
 }
 
+/** Returns the time of the branch's last push or merge, in Unix milliseconds. Undefined if GitHub doesn't know it. */
+export async function readLastPushTime(github: GitHub, branch: string, options: GitHubCallOptions) {
+  const [last] = await readActivity(github, branch, options);
+  if (last !== undefined) return last.at;
+
+  // The log can be empty, and the repository's last push to any branch is the next best answer.
+  const { rest, repo } = await openApi(github, options);
+  const { data } = await awaitApi(rest.repos.get(repo), "find the last push", "contents: read");
+  return data.pushed_at ? Date.parse(data.pushed_at) : undefined;
+}
+
 const pageSize = 50;
 
 /** A push with GitHub's activity type, such as `push`, `force_push`, `pr_merge` or `merge_queue_merge`. */

@@ -13,7 +13,7 @@ export interface Notice {
    */
   readonly event: "started" | "succeeded" | "warning" | "failed" | "paused" | "blocked" | "resolved" | "test";
   /** A notice replaces the alert and the issue of the previous notice with the same topic and cluster. */
-  readonly topic: "operation" | "backup" | "drift" | "sync" | "nodes";
+  readonly topic: "operation" | "backup" | "drift" | "sync" | "nodes" | "schedule";
   /** Missing for a scheduled run, which covers all clusters. */
   readonly cluster?: string;
   /** `upgrade talos-m02 failed in cluster main` */

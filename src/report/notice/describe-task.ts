@@ -5,7 +5,7 @@ import type { Notice } from "../../operations/ports/notifier.ts";
 import { shorten } from "../../shared/plain-text.ts";
 import { notObserved } from "../describe-availability.ts";
 
-export type TaskTopic = Exclude<Notice["topic"], "operation" | "nodes">;
+export type TaskTopic = Exclude<Notice["topic"], "operation" | "nodes" | "schedule">;
 
 export interface ScheduledTask {
   readonly topic: TaskTopic;
