@@ -18,7 +18,8 @@ const fileOptions: { readonly [Name in CommandName]?: readonly OptionSpec[] } = 
   "etcd snapshot": [
     {
       flags: "-o, --output <folder>",
-      description: "where to save the snapshot (default: from the settings, else a temporary folder)",
+      description:
+        "where to save the snapshot (default: from the settings, else ~/.local/share/talos-chatops/snapshots)",
     },
   ],
   "download-image": [

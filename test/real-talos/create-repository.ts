@@ -102,7 +102,7 @@ export async function createRepository(nodes: readonly SuiteNode[], options: Rep
     async run(command, killAt) {
       const args = [options.cli, ...command.split(" "), "--json", "--talosconfig", options.talosconfig];
       // Snapshots go to the temporary folder, so they are removed with the repository.
-      const env = { ...process.env, TMPDIR: folder };
+      const env = { ...process.env, TMPDIR: folder, XDG_DATA_HOME: folder };
       const child = spawn(process.execPath, args, { cwd: root, env, timeout: commandLimitMs, killSignal: "SIGKILL" });
 
       let [stdout, stderr] = ["", ""];

@@ -1,4 +1,8 @@
 /** The CLI in this process, for fast tests of what it prints. `run-cli.ts` starts the built program. */
+import { randomUUID } from "node:crypto";
+import { rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { PassThrough, Writable } from "node:stream";
 import { describeCall } from "../../src/cli/describe-call.ts";
 import { readCommandLine } from "../../src/cli/program.ts";
@@ -17,7 +21,9 @@ export async function callCli(args: readonly string[], options: Omit<CliOptions,
   if (invocation.kind === "usage") return { code: 1, stdout: "", stderr: invocation.text };
 
   const [stdout, stderr] = [recordText(), recordText()];
-  const environment = { PATH: process.env["PATH"], HOME: "/nonexistent", ...options.environment };
+  // Only a command that takes a snapshot creates this folder.
+  const XDG_DATA_HOME = join(tmpdir(), `talos-chatops-data-${randomUUID()}`);
+  const environment = { PATH: process.env["PATH"], HOME: "/nonexistent", XDG_DATA_HOME, ...options.environment };
   const flags = { color: false, json: invocation.options.flag("json"), verbose: invocation.options.flag("verbose") };
   const output = createOutput({ stdout, stderr, environment, ...flags, ...describeCall(invocation) });
 
@@ -33,6 +39,8 @@ export async function callCli(args: readonly string[], options: Omit<CliOptions,
   } catch (error) {
     showError(error, output);
     return { code: 1, stdout: stdout.text(), stderr: stderr.text() };
+  } finally {
+    await rm(XDG_DATA_HOME, { recursive: true, force: true });
   }
 }
 

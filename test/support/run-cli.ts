@@ -26,7 +26,7 @@ export function startCli(args: readonly string[], options: CliOptions = {}): Chi
   const temporary = mkdtempSync(join(tmpdir(), "talos-chatops-cli-"));
   const child = spawnNode([program, ...args], {
     directory: options.directory,
-    environment: { HOME: "/nonexistent", TMPDIR: temporary, ...options.environment },
+    environment: { HOME: "/nonexistent", TMPDIR: temporary, XDG_DATA_HOME: temporary, ...options.environment },
   });
   child.on("close", () => rmSync(temporary, { recursive: true, force: true }));
   // it may exit before reading all input

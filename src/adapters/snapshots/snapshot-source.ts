@@ -8,7 +8,7 @@ import { systemErrorCode, UserError } from "../../shared/errors.ts";
 import type { Environment } from "../../shared/proxy/choose-proxy.ts";
 import { requireKnownFormat } from "../../shared/stored-format.ts";
 import { decryptAge, readIdentities } from "./decrypt-age.ts";
-import { findFile } from "./folder.ts";
+import { findFile, openFolder } from "./folder.ts";
 import { gunzipIfCompressed } from "./gzip.ts";
 import { examineFile, listSnapshots, type SnapshotFile, type SnapshotPlace } from "./list-snapshots.ts";
 import { isBeforeRestore, parseFileName } from "./parse-file-name.ts";
@@ -19,6 +19,8 @@ export interface SnapshotSourceOptions extends SnapshotPlace {
   readonly environment: Environment;
   /** The base folder for local snapshot paths. Leave it unset for comments, which must never select a runner's file. */
   readonly currentFolder?: string;
+  /** The folder with the snapshots that were taken in this terminal. A name is looked up there first. */
+  readonly localFolder?: string;
 }
 
 /** Creates the source that lists, finds and verifies stored snapshots. */
@@ -40,7 +42,17 @@ export function createSnapshotSource(options: SnapshotSourceOptions): SnapshotSo
 async function find(name: string, options: SnapshotSourceOptions, abortable: Abortable): Promise<SnapshotFile> {
   if (name === "latest") return findLatest(options, abortable);
   // Try a local file first, because it must work while the bucket is down.
-  const found = (await findLocal(name, options, abortable)) ?? (await findNamed(name, options, abortable));
+  const found =
+    (await findLocal(name, options, abortable)) ??
+    (await findInLocalFolder(name, options, abortable)) ??
+    (await findNamed(name, options, abortable));
+  if (found === undefined) {
+    throw new UserError(`Cannot find the snapshot ${name} in ${options.destination.location}`, {
+      code: "snapshot_unknown",
+      hint: "Run `etcd snapshots` to list the snapshots.",
+    });
+  }
+
   refuseNewerSignatureFormat(found);
   return found;
 }
@@ -88,18 +100,18 @@ function notAFile(path: string): UserError {
   });
 }
 
+async function findInLocalFolder(name: string, { localFolder, ...place }: SnapshotSourceOptions, abortable: Abortable) {
+  if (localFolder === undefined) return undefined;
+  return findNamed(name, { ...place, destination: openFolder(localFolder) }, abortable);
+}
+
 /** Finds a snapshot by name. Prefers the signed file, so that a planted `x.db` can't shadow `x.db.gz.age`. */
 async function findNamed(name: string, { destination, signer }: SnapshotPlace, abortable: Abortable) {
   const files = await destination.list(abortable);
   const named = files.filter((file) => file.name === name || parseFileName(file.name)?.name === name);
   const candidates = await Promise.all(named.map((file) => examineFile(file, files, signer, abortable)));
 
-  const found = candidates.find(({ snapshot, newerFormat }) => snapshot.signed || newerFormat) ?? candidates[0];
-  if (found !== undefined) return found;
-  throw new UserError(`Cannot find the snapshot ${name} in ${destination.location}`, {
-    code: "snapshot_unknown",
-    hint: "Run `etcd snapshots` to list the snapshots.",
-  });
+  return candidates.find(({ snapshot, newerFormat }) => snapshot.signed || newerFormat) ?? candidates[0];
 }
 
 function requireUnchangedIfSigned({ snapshot, signedHash }: SnapshotFile, fileHash: string) {

@@ -115,7 +115,7 @@ function describe(section: string, values: object): readonly string[] {
  */
 function describeRetention({ snapshots: { keep, directory, s3 } }: Cluster): readonly string[] {
   const destination = directory ?? s3;
-  // The CLI deletes no backups in the other destinations: workflow artifacts and the temporary folder.
+  // The CLI deletes no backups in the other destinations: workflow artifacts and the user's own folder.
   if (keep === undefined || destination === undefined) return [];
   return [`snapshots.keep: ${JSON.stringify(keep)}, which deletes older snapshots in ${JSON.stringify(destination)}`];
 }

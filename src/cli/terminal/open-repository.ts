@@ -1,5 +1,5 @@
 import { existsSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { homedir, tmpdir } from "node:os";
 import { dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
 import { openWorkspace } from "../../adapters/workspace/open-workspace.ts";
 import { chooseCluster } from "../../desired/cluster/choose-cluster.ts";
@@ -90,8 +90,14 @@ export function clusterOptions(call: CommandCall, { root, trustedFiles }: Reposi
     trustedFiles,
     currentFolder: directory,
     temporaryFolder: join(tmpdir(), "talos-chatops"),
+    localFolder: join(dataFolder(call), "talos-chatops", "snapshots"),
     signal,
   };
+}
+
+/** Returns the user's folder for lasting data. A relative XDG_DATA_HOME could be in Git, so it is ignored. */
+function dataFolder({ environment: { XDG_DATA_HOME = "", HOME } }: CommandCall): string {
+  return isAbsolute(XDG_DATA_HOME) ? XDG_DATA_HOME : join(HOME || homedir(), ".local", "share");
 }
 
 /** Returns the option and environment variables that determine the location of the user's talosconfig. */

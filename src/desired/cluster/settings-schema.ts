@@ -298,7 +298,10 @@ const retention = z
   .check(z.refine(({ last, days }) => (last ?? days) !== undefined, "must have last or days"));
 
 const snapshotFields = z.strictObject({
-  directory: optional(nonEmpty, "Folder for snapshots (default: the run's temporary folder)."),
+  directory: optional(
+    nonEmpty,
+    "Folder for snapshots (default: the run's temporary folder, or the user's data folder for the CLI).",
+  ),
   s3: optional(bucket, "Upload snapshots to an S3-compatible bucket."),
   artifact: optional(z.boolean(), "Upload snapshots as workflow artifacts (default: false)."),
   keep: optional(retention, "Which snapshots to keep (default: all)."),
@@ -543,7 +546,10 @@ const cluster = z.strictObject({
     z.array(permission),
     "Who may run each command. With onMerge: sync and no reviewer, a push or merge needs no permission. The first matching rule decides (default: admin for destroy, otherwise write).",
   ),
-  snapshots: optional(snapshots, "Where etcd snapshots are stored (default: a temporary folder, unencrypted)."),
+  snapshots: optional(
+    snapshots,
+    "Where etcd snapshots are stored (default: a temporary folder, or the user's data folder for the CLI, unencrypted).",
+  ),
   bootstrap: optional(bootstrap, "What bootstrap installs in a new cluster (default: found in the bootstrap folder)."),
   operations: optional(operations, "Timeouts, reboot mode and lock (default: see each setting)."),
   dashboard: optional(

@@ -154,7 +154,7 @@ function applyStopRequest(result: ExecutionResult, execution: Execution): Execut
   return ending.state === "cancelled" && reason instanceof UnhandledError ? fail(reason.cause, execution) : ending;
 }
 
-/** Deletes a temporary snapshot, unless it was the purpose of the command, or may be the last copy of etcd's data. */
+/** Deletes a snapshot outside the destination, unless it was the command's purpose, or may be etcd's last copy. */
 async function discardTemporarySnapshot(
   { state }: ExecutionResult,
   plan: ExecutablePlan,
@@ -162,7 +162,7 @@ async function discardTemporarySnapshot(
 ) {
   const wasPrecaution = plan.intent.nodes.length > 0 && riskOf(plan.prepared.command) !== "destroy";
   const wentWell = state !== "failed" && state !== "cancelled";
-  if (!snapshot?.temporary || !wasPrecaution || !wentWell) return snapshot;
+  if (!(snapshot?.temporary || snapshot?.local) || !wasPrecaution || !wentWell) return snapshot;
 
   // If this fails, the report says where the file still is.
   return ports.snapshots.discard(snapshot).then(

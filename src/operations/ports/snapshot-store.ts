@@ -25,7 +25,9 @@ export interface KeptSnapshot {
   readonly encrypted: boolean;
   /** The file is in a folder that will be emptied. */
   readonly temporary?: boolean;
-  /** The temporary file was deleted when the operation ended. */
+  /** The file is in the user's own folder, because the settings have no destination that a terminal can write to. */
+  readonly local?: boolean;
+  /** The temporary or local file was deleted when the operation ended. */
   readonly discarded?: boolean;
   /** How many old snapshots were deleted. */
   readonly deleted?: number;
@@ -36,7 +38,7 @@ export interface KeptSnapshot {
 export interface SnapshotStore {
   /** Stores a snapshot, unless it is truncated or damaged. @throws UserError `snapshot_invalid` */
   keep(request: SnapshotRequest, abortable: Abortable): Promise<KeptSnapshot>;
-  /** Deletes a temporary snapshot. */
+  /** Deletes a temporary or local snapshot. */
   discard(snapshot: KeptSnapshot): Promise<void>;
 }
 

@@ -8,6 +8,7 @@ export function describeSnapshot({
   bytes,
   encrypted,
   temporary,
+  local,
   discarded,
   deleted,
   warning,
@@ -18,6 +19,8 @@ export function describeSnapshot({
   if (temporary) {
     return `${snapshot} is temporary: it stays at ${location} until you delete it or that folder is emptied. ${advice}`;
   }
+  if (local)
+    return `${snapshot} was saved to ${location}, which only you can read. It is only on this computer, and stays there until you delete it.`;
   return [
     `${snapshot} was saved to ${location}.`,
     ...(deleted ? [`Deleted ${plural(deleted, "old snapshot")}.`] : []),

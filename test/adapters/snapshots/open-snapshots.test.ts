@@ -1,4 +1,4 @@
-import { readdir, symlink, writeFile } from "node:fs/promises";
+import { readdir, stat, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, test, vi } from "vitest";
 import { startArtifactService } from "../../../simulators/services/start-artifact-service.ts";
@@ -24,6 +24,36 @@ test.each([
 ])("readSettings() refuses unsafe snapshot settings: %#", async (snapshots) => {
   const text = JSON.stringify({ clusters: { main: { config: { base: "a" }, nodes: { n: null }, snapshots } } });
   await expect(readSettings(memoryFiles({ ".github/talos-chatops.yaml": text }))).rejects.toThrow(/snapshots/);
+});
+
+describe("a terminal without a destination that it can write to", () => {
+  test.each([{}, { artifact: true }])(
+    "keep() with %o saves a private file, which fetch() finds by name",
+    async (settings) => {
+      const localFolder = join(await temporaryFolder(), "snapshots");
+      const { save, read } = await openByDay({ ...settings, keep: { last: 1 } }, { localFolder });
+      await save(10);
+      await save(11);
+      const { location, ...kept } = await save(12);
+
+      const modes = await Promise.all([localFolder, location].map(async (path) => (await stat(path)).mode & 0o777));
+      expect([location, modes]).toEqual([join(localFolder, `${nameOf(12)}.db.gz.age`), [0o700, 0o600]]);
+      expect(kept).not.toHaveProperty("temporary");
+      expect(await read(nameOf(10))).toEqual(makeSnapshot(4));
+    },
+  );
+
+  test("fetch() doesn't take a local file for the latest artifact", async () => {
+    const { save, readLatest } = await openByDay({ artifact: true }, { localFolder: await temporaryFolder() });
+    await save(10);
+    await expect(readLatest()).rejects.toMatchObject({ code: "snapshot_store_failed" });
+  });
+
+  test("keep() saves a temporary file if the user's folder can't be created", async () => {
+    const localFolder = join(await temporaryFolder({ file: "" }), "file", "snapshots");
+    const { save } = await openByDay({}, { localFolder });
+    expect(await save(10)).toMatchObject({ temporary: true });
+  });
 });
 
 describe("a folder", () => {

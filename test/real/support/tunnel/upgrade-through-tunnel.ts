@@ -50,7 +50,7 @@ writeFileSync(join(directory, "talosconfig"), cluster.talosconfig);
 // The runner can't reach the image's registry, and the minimal config pins no version.
 const consents = ["--allow", "access,kubernetes-version", "--yes"];
 const upgrade = [cliBundle, "upgrade", "all", "--image", image, "--config", "settings", ...consents];
-const environment = { TALOSCONFIG: "talosconfig", TMPDIR: directory };
+const environment = { TALOSCONFIG: "talosconfig", TMPDIR: directory, XDG_DATA_HOME: directory };
 const run = await runProgram("nsenter", [tunnel.runnerNetwork, process.execPath, ...upgrade], {
   directory,
   environment,
