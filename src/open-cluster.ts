@@ -16,6 +16,7 @@ import { refuseOpenQuestions } from "./desired/layouts/render-node.ts";
 import { layoutOf } from "./desired/layouts/table.ts";
 import type { SecretStore } from "./desired/secrets/secret-store.ts";
 import { isNamedSecret } from "./diff/redaction/looks-secret.ts";
+import type { Abortable, KubernetesProbe } from "./health/probes.ts";
 import { readOwnAddresses } from "./health/read-own-addresses.ts";
 import type { ReadAccess, WriteAccess } from "./operations/operate.ts";
 import type { AuditTrail } from "./operations/ports/audit-trail.ts";
@@ -25,7 +26,7 @@ import type { Notifier } from "./operations/ports/notifier.ts";
 import type { SnapshotChecks, SnapshotSource, SnapshotStore } from "./operations/ports/snapshot-store.ts";
 import type { PlanAccess } from "./plan/plan-changes.ts";
 import type { HistoryAccess } from "./report/inspect/read-history.ts";
-import { UserError } from "./shared/errors.ts";
+import { ignoreUserError, UserError } from "./shared/errors.ts";
 import type { ImageFactory } from "./talos/schematic/image-factory.ts";
 
 export interface ClusterOptions extends SecretStoresOptions, SnapshotOptions {
@@ -106,8 +107,8 @@ function listCredentials({ secrets }: Cluster, { environment }: ClusterOptions):
   });
 }
 
-/** How long a diff waits for the record of inactive changes. A diff has to work while Kubernetes is down. */
-const inactiveRecordMs = 5_000;
+/** How long a diff waits for each answer from Kubernetes. A diff has to work while Kubernetes is down. */
+const diffLimitMs = 5_000;
 
 /** Opens read-only access to the live configs, the secret stores and the inactive changes. The caller closes it. */
 export async function openPlanAccess(
@@ -122,18 +123,31 @@ export async function openPlanAccess(
   ]);
   const { talos, kubernetes, close } = connection;
 
-  const read = async ({ signal }: { readonly signal: AbortSignal }) => {
-    const limit = AbortSignal.timeout(inactiveRecordMs);
-    try {
-      return (await kubernetes.lock.readMerges({ signal: AbortSignal.any([signal, limit]) })).inactive ?? [];
-    } catch (error) {
-      if (!limit.aborted) throw error;
-      throw new UserError("The Kubernetes API didn't respond in time", { code: "kubernetes_unreachable" });
-    }
-  };
+  const read = async (abortable: Abortable) =>
+    (await withDiffLimit((limited) => kubernetes.lock.readMerges(limited), abortable)).inactive ?? [];
   const inactive = { read, nodes: talos.nodes, liveNodes: talos.liveNodes, kubernetes: kubernetes.probe };
+
+  const observe: KubernetesProbe["observe"] = async (scope) =>
+    (await withDiffLimit((limited) => kubernetes.probe.observe({ ...scope, ...limited }), scope).catch(
+      ignoreUserError,
+    )) ?? { kind: "problem", problem: { kind: "timeout", message: noResponse } };
+  const probes = { nodes: talos.nodes, kubernetes: { ...kubernetes.probe, observe } };
+
   const effects = options.readsEffects ? talos.nodes : undefined;
-  return { liveNodes: talos.liveNodes, effects, inactive, stores, close };
+  return { liveNodes: talos.liveNodes, effects, inactive, probes, stores, close };
+}
+
+const noResponse = "The Kubernetes API didn't respond in time";
+
+/** Reads from Kubernetes for a diff. @throws UserError `kubernetes_unreachable` after `diffLimitMs` */
+async function withDiffLimit<Value>(read: (abortable: Abortable) => Promise<Value>, { signal }: Abortable) {
+  const limit = AbortSignal.timeout(diffLimitMs);
+  try {
+    return await read({ signal: AbortSignal.any([signal, limit]) });
+  } catch (error) {
+    if (!limit.aborted) throw error;
+    throw new UserError(noResponse, { code: "kubernetes_unreachable" });
+  }
 }
 
 /** Opens read-only access to the nodes, Kubernetes and the lock. The caller closes it. */

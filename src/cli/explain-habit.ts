@@ -11,7 +11,10 @@ type Habits = readonly (readonly [words: readonly string[], hint: string])[];
 
 const commands: Habits = [
   [["version"], "Run `talos-chatops --version`. For the versions of the nodes, run `talos-chatops status`."],
-  [["apply-config"], "Run `talos-chatops apply <node>`. For a machine in maintenance mode, use `join <node>`."],
+  [
+    ["apply-config"],
+    "Run `talos-chatops apply <node>`. For a machine in maintenance mode, use `join <node>`, or `replace <node>` after a disk swap.",
+  ],
   [["patch", "edit", "machineconfig"], "Change the files in Git, then run `talos-chatops apply <node>`."],
   [["gen", "build"], "To print a node's config, run `talos-chatops render <node>`."],
   [["reconcile"], "To make the nodes match the repository, run `talos-chatops sync`."],
@@ -41,7 +44,10 @@ const options: Habits = [
   ],
   [["-A", "--all"], "To select every node, pass `all` as the node argument."],
   [["--image"], "Only `upgrade` takes an image. For other commands, change the version in the repository."],
-  [["-i", "--insecure"], "For a machine in maintenance mode, run `talos-chatops join <node>`."],
+  [
+    ["-i", "--insecure"],
+    "For a machine in maintenance mode, run `talos-chatops join <node>`, or `replace <node>` after a disk swap.",
+  ],
   [["--to"], "Pass the version as an argument, such as `talos-chatops upgrade-k8s v1.35.3`."],
   [["--force"], "Remove this option. If a check blocks the command, the error shows how to override it."],
   [

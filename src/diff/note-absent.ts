@@ -6,8 +6,11 @@ import type { NodeDiff } from "./node-diff.ts";
 /** The code of the note on a worker that a sync may skip. */
 export const absentCode = "node_absent";
 
-/** Adds a note to a worker that is excluded, may be off, or waits for its first config. */
-export function noteAbsent(diff: NodeDiff, { excluded, mayBeOff }: OptionalWorkers): NodeDiff {
+/** The code of the note with the next step for a node in maintenance mode. */
+export const unconfiguredCode = "node_unconfigured";
+
+/** Adds a note to a worker that is excluded, may be off, or is new and waits for its first config. */
+export function noteAbsent(diff: NodeDiff, { excluded, mayBeOff }: OptionalWorkers, { isNew = false } = {}): NodeDiff {
   if (diff.kind === "invalid" || diff.node.role !== "worker") return diff;
 
   const { name } = diff.node;
@@ -18,7 +21,7 @@ export function noteAbsent(diff: NodeDiff, { excluded, mayBeOff }: OptionalWorke
   });
 
   if (excluded.includes(name)) return withNote("Sync skips this worker: it is in `operations.exclude`");
-  if (problem === "maintenance") return withNote("Sync skips a new worker until you add it with `join`");
+  if (isNew) return withNote("Sync skips this worker until it has joined the cluster");
   const isUnreachable = problem === "unreachable" || problem === "timeout";
   if (!isUnreachable || !mayBeOff.includes(name)) return diff;
   return withNote("Sync skips this worker while it is offline: it is in `operations.mayBeOff`");

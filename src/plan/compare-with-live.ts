@@ -24,7 +24,6 @@ import { createProposalMarker } from "../diff/limit-guesses.ts";
 import type { LiveNodes, LiveReading } from "../diff/live-nodes.ts";
 import { markPending } from "../diff/mark-pending.ts";
 import type { NodeDiff } from "../diff/node-diff.ts";
-import { noteAbsent } from "../diff/note-absent.ts";
 import type { Redactor } from "../diff/redaction/create-redactor.ts";
 import { ignoreUserError, type Note, UserError } from "../shared/errors.ts";
 import { isSchematicId, parseImageReference } from "../talos/images/image-reference.ts";
@@ -35,6 +34,7 @@ import {
 } from "../talos/schematic/create-schematic-lookup.ts";
 import { desireForRunning, followsRunningVersion } from "./desire-for-running.ts";
 import { dropStandingNotes } from "./drop-standing-notes.ts";
+import { noteMembership, observeForUnconfigured } from "./note-membership.ts";
 import { noteNotInEffect } from "./note-not-in-effect.ts";
 import { type Compared, desireOptions, invalid, openBase, type Revision } from "./open-revision.ts";
 import type { PlanPorts, PlanRequest } from "./plan-request.ts";
@@ -91,9 +91,14 @@ export async function compareWithLive(
 
     const configs = { withReferences, withSecrets, readings, stores, isProposed };
     const diffs = await learnAndCompareAll(configs, redactor, createSchematicLookup(ports.factory, context));
+    const nodeDiffs = diffs.map(({ diff }) => diff);
+    const observation = await observeForUnconfigured(nodeDiffs, allNodes.filter(isNode), await access, context);
     const withAllNotes = diffs.map((node) => ({
       ...node,
-      diff: withNotes(noteAbsent(node.diff, optional), inactiveNotesOf(node.configs.name)),
+      diff: withNotes(
+        noteMembership(node.diff, { optional, observation, isProposed }),
+        inactiveNotesOf(node.configs.name),
+      ),
     }));
     const compared = await dropStandingNotes(withAllNotes, {
       heads: byName(builtForGitVersion),

@@ -1,6 +1,7 @@
 import type { NodeEntry } from "../desired/cluster/cluster.ts";
 import { discoverNodes, fileNameOf, keepNewNodes } from "../desired/layouts/discover-nodes.ts";
 import type { NodeDiff } from "../diff/node-diff.ts";
+import { unconfiguredCode } from "../diff/note-absent.ts";
 import { joinHint } from "../diff/offline/compare-revisions.ts";
 import type { Note } from "../shared/errors.ts";
 import type { PlanRequest } from "./plan-request.ts";
@@ -23,11 +24,20 @@ export async function noteNewNodes(
   const { nodes } = cluster.findsNodes ? cluster : await discoverNodes(cluster.config, files, options);
   const withoutDiff = nodes.filter((node) => !isListed(node) || isUnreachable(node));
   const added = await keepNewNodes(withoutDiff, cluster.config, base, options);
+  // A machine that has already booted has its own advice.
+  const hasAdvice = ({ name }: NodeEntry) =>
+    diffs.some(
+      (diff) =>
+        diff.kind === "unreachable" &&
+        diff.node.name === name &&
+        diff.notes.some(({ code }) => code === unconfiguredCode),
+    );
+  const hintFor = (node: NodeEntry) => (isListed(node) ? joinHint(node.name) : `${listHint} ${joinHint(node.name)}`);
   return added.map((node) => ({
     code: "node_added",
     severity: "info",
     message: `New node: ${node.name}`,
-    hint: isListed(node) ? joinHint(node.name) : `${listHint} ${joinHint(node.name)}`,
+    hint: hasAdvice(node) ? undefined : hintFor(node),
   }));
 }
 

@@ -8,6 +8,7 @@ import type { Plan } from "../diff/plan.ts";
 import type { Redactor } from "../diff/redaction/create-redactor.ts";
 import type { SafePlan } from "../diff/redaction/redacted.ts";
 import type { InactiveSource } from "../health/effects/inactive-changes.ts";
+import type { ClusterProbes } from "../health/observe-cluster.ts";
 import type { Abortable, EffectProbe, NodeProbe } from "../health/probes.ts";
 import type { ImageFactory } from "../talos/schematic/image-factory.ts";
 
@@ -46,6 +47,8 @@ export interface PlanAccess {
     /** @throws UserError if Kubernetes is unavailable */
     read(abortable: Abortable): Promise<readonly InactiveChange[]>;
   };
+  /** If set, the plan gives the next step for each node in maintenance mode. An operation's gates do that instead. */
+  readonly probes?: ClusterProbes;
   readonly stores: readonly SecretStore[];
   close(): void;
 }

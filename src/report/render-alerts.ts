@@ -1,8 +1,9 @@
-/** The alerts at the top of a plan: access grants, changed effective settings, and Talos release changes. */
+/** The alerts at the top of a plan: nodes without a config, access grants, changed settings, and release changes. */
 
 import { grantCode } from "../diff/dangers/find-grants.ts";
 import { releaseCode } from "../diff/dangers/release-notes.ts";
 import { settingCode } from "../diff/describe-forms.ts";
+import { unconfiguredCode } from "../diff/note-absent.ts";
 import type { Problem } from "../shared/errors.ts";
 import { hintText } from "./text/escape-markdown.ts";
 import type { Piece } from "./text/pack-pieces.ts";
@@ -15,6 +16,7 @@ export interface AlertLine extends Problem {
 }
 
 const sections = [
+  { code: unconfiguredCode, title: "Nodes without a config", name: "nodes without a config" },
   {
     code: grantCode,
     title: "Grants access",

@@ -20,6 +20,7 @@ import { clusterToUpdate } from "../support/world/cluster-to-repair.ts";
 import { sysctl, upgrade } from "../support/world/lacking.ts";
 import { mergeScene, oneNode } from "../support/world/merge-scene.ts";
 import { needsNoReboot, versionedConfig } from "../support/world/sync-configs.ts";
+import { withMaintenance } from "../support/world/with-maintenance.ts";
 
 type Scene = Awaited<ReturnType<typeof clusterToUpdate>>;
 
@@ -75,7 +76,11 @@ async function openPull({ parts = {}, settings = "", prepare, registry }: State,
   const { signal } = job.repository;
   const defaultBranch = memoryFiles({ "talos/base.yaml": versionedConfig({}) });
   const request = { cluster, files, defaultBranch, selectors: ["all"], command: "diff all" };
-  const result = await planChanges(request, { openAccess: async () => memoryPorts(world).access }, { signal });
+  const result = await planChanges(
+    request,
+    { openAccess: async () => withMaintenance(memoryPorts(world).access) },
+    { signal },
+  );
   // The short configs of this world aren't valid for Talos, which would end the forecast early.
   const nodes = result.safe.nodes.map((node) => ({ ...node, notes: node.notes.filter((note) => !isBlocking(note)) }));
   const diff = { ...result, safe: { ...result.safe, nodes } };
@@ -136,6 +141,16 @@ describe.each(["plan", "ask", "sync"])("with `onMerge: %s`", (onMerge) => {
     const { comment } = await openPull({ prepare: (scene) => (scene.repository.desired = downgrade) }, onMerge);
     expect(comment).toMatch(/Merging won't change.*sync --allow downgrade @plan.*accepts this risk: Talos/s);
   });
+});
+
+it("the comment starts with the advice for a node with a new disk, and has it once", async () => {
+  const prepare = ({ world }: Scene) => {
+    world.swapMachine(world.at("m3"));
+    return world.time.elapse(60_000);
+  };
+  const { comment } = await openPull({ prepare }, "sync");
+  expect(comment.split("\n\n")[1]).toMatch(/replace m3 --confirm m3.*Merge any changes/);
+  expect(comment.match(/`(\/talos )?(join|replace)\b/g)).toHaveLength(1);
 });
 
 describe("the comment says what an automatic sync waits for", () => {

@@ -16,6 +16,8 @@ interface ForecastContext {
   readonly lock?: LockState;
   /** The codes of the findings that another part of the comment reports, such as the notes of the diff. */
   readonly shownCodes?: readonly string[];
+  /** The nodes in maintenance mode, for which the diff already gives the next step. */
+  readonly advisedNodes?: readonly string[];
   /** A lookup of the plan has failed with an outage, which only a preview tolerates. See `requireLookups`. */
   readonly hasOutage?: boolean;
 }
@@ -23,7 +25,7 @@ interface ForecastContext {
 /** Describes a plan that a merge and a command would both run. */
 export function describePlan(plan: OperationPlan, context: ForecastContext) {
   const { nodes, taskKinds = [], estimate, runCount, objects, undelayedNodes, redactor } = plan;
-  const { command, lock, shownCodes = [], hasOutage } = context;
+  const { command, lock, hasOutage } = context;
   const findings = completeFindings(
     plan,
     { command, cluster: plan.safe.cluster, hasNeighbors: plan.hasNeighbors },
@@ -53,7 +55,7 @@ export function describePlan(plan: OperationPlan, context: ForecastContext) {
     objects,
     conflicts,
     losses: findings.filter(isLoss),
-    warnings: listWarnings(findings, shownCodes),
+    warnings: listWarnings(findings, context),
     writeIds: writeIds(objects),
     blockers,
     delays,
@@ -84,9 +86,14 @@ function saysTheSame(shown: GateFinding, { message, hint = "" }: GateFinding): b
 }
 
 /** Lists every error and warning that has no other place in the comment. */
-function listWarnings(findings: readonly GateFinding[], shownCodes: readonly string[]): readonly GateFinding[] {
+function listWarnings(
+  findings: readonly GateFinding[],
+  { shownCodes = [], advisedNodes = [] }: ForecastContext,
+): readonly GateFinding[] {
+  const repeatsAdvice = ({ code, node = "" }: GateFinding) =>
+    (code === "node_unreachable" || code === "node_left_out") && advisedNodes.includes(node);
   const isShownElsewhere = (finding: GateFinding) =>
-    isUpgraderConflict(finding) || isLoss(finding) || shownCodes.includes(finding.code);
+    isUpgraderConflict(finding) || isLoss(finding) || repeatsAdvice(finding) || shownCodes.includes(finding.code);
 
   return findings
     .filter((finding) => !isPlanLine(finding) && !isShownElsewhere(finding))

@@ -7,7 +7,7 @@ export const nodeCodes = {
     areas: ["nodes"],
     severity: "error",
     when: "a node is unreachable, or is in maintenance mode",
-    fix: "Check its power, address and config, or [exclude the worker](../guides/fleets.md#exclude-a-worker).",
+    fix: "Check its power, address and config, or [exclude the worker](../guides/fleets.md#exclude-a-worker). After a disk swap, [replace the node](../guides/recovery.md#replace-a-system-disk).",
   },
   node_off: {
     isSurprise: false,

@@ -1,5 +1,6 @@
 import { shortList } from "../../shared/plain-text.ts";
 import { isNewWorker } from "../absent-workers.ts";
+import { adviseOnUnconfigured } from "../advise-on-unconfigured.ts";
 import { adviseOnPod } from "../daemon-pods.ts";
 import type { GateFinding } from "../gate.ts";
 import { findKubernetesNode } from "../kubernetes-objects.ts";
@@ -83,16 +84,17 @@ function findProblems(observed: ObservedNode, cluster: ClusterObservation): read
 }
 
 /**
- * Reports a node in maintenance mode.
+ * Reports a node in maintenance mode, with the next step.
  *
  * A new worker that waits for its first config is harmless. A node that lost its config isn't.
  */
-function gateMaintenance(observed: ObservedNode, cluster: ClusterObservation): GateFinding {
+export function gateMaintenance(observed: ObservedNode, cluster: ClusterObservation): GateFinding {
   const { node } = observed;
   const isNew = isNewWorker(observed, cluster);
   const message = `${node.name} is in maintenance mode${isNew ? ", and hasn't joined Kubernetes yet" : ""}`;
   const evidence = [`${node.name}: reachable, but has no config`];
-  return { code: "node_unreachable", severity: isNew ? "warning" : "error", message, evidence, node: node.name };
+  const { hint } = adviseOnUnconfigured(node, cluster);
+  return { code: "node_unreachable", severity: isNew ? "warning" : "error", message, evidence, hint, node: node.name };
 }
 
 function gateReadiness(name: string, faults: readonly Condition[]): readonly GateFinding[] {

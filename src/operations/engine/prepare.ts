@@ -21,6 +21,7 @@ import { withTakeover } from "./planning/plan-takeover.ts";
 import { withTime } from "./planning/plan-time.ts";
 import { requireLookups } from "./planning/require-lookups.ts";
 import { withNewSchematics } from "./planning/submit-schematics.ts";
+import { withUnconfiguredFirst } from "./planning/with-unconfigured-first.ts";
 import { readPlanInputs } from "./read-plan-inputs.ts";
 import { withRedactedErrors } from "./redact-cluster-text.ts";
 
@@ -55,7 +56,8 @@ export async function prepare(
   gated = await withCommonGates(gated, spec, inputs, ports);
   gated = await withChangeGates(gated, spec, inputs, ports);
 
-  const hinted = withAbsenceHints(gated.prepared.findings, spec, inputs.absenceInputs);
+  const ordered = withUnconfiguredFirst(gated.prepared.findings, inputs.observation);
+  const hinted = withAbsenceHints(ordered, spec, inputs.absenceInputs);
   // Only a rollout or a resumed operation waits for temporary problems. Other operations are refused.
   const hasStarted = spec.previous !== undefined;
   const canWait = hasStarted || plan.rollouts !== undefined;

@@ -6,9 +6,9 @@ import { damagedMemberHint } from "../../health/etcd-repair.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import { gateQuorum } from "../../health/gates/gate-etcd-health.ts";
 import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
+import { memberOf } from "../../health/member-of.ts";
 import type { ClusterObservation, KubernetesNode } from "../../health/observation.ts";
 import { factsIn } from "../../health/observe-cluster.ts";
-import { memberOf } from "../steps/remove-member.ts";
 
 /** Checks that etcd and Kubernetes can accept the node, and that its old machine no longer runs. */
 export function gateJoin(observation: ClusterObservation, node: Node, replaces: boolean): readonly GateFinding[] {
@@ -65,7 +65,8 @@ function gateOldMember(observation: ClusterObservation, node: Node, replaces: bo
   const member = memberOf(observation, node);
   if (member === undefined || (replaces && role === "controlplane")) return [];
 
-  const hint = role === "worker" ? "Correct the node's role or address." : `Run \`replace ${name}\` instead.`;
+  const hint =
+    role === "worker" ? "Correct the node's role or address." : `Run \`replace ${name} --confirm ${name}\` instead.`;
   const evidence = [`${member.hostname} (${member.id})`];
   return [
     {

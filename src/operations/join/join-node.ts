@@ -1,11 +1,12 @@
 /** Adds a machine to a running cluster. `replace` first removes the old machine's etcd member and Node. */
 import type { Node } from "../../desired/cluster/cluster.ts";
+import { memberOf } from "../../health/member-of.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import type { Execution } from "../execution/execution.ts";
 import type { WaitContext } from "../execution/node-task.ts";
 import { retryKubernetes } from "../execution/poll.ts";
 import { openNodeContext, passGate, stopIfAsked, waitUntilJoined } from "../steps/recovery-steps.ts";
-import { memberOf, removeMember } from "../steps/remove-member.ts";
+import { removeMember } from "../steps/remove-member.ts";
 import { type Install, requireSameMachine, sendFirstConfig } from "../steps/send-first-config.ts";
 import { snapshotOnce } from "../steps/take-snapshot.ts";
 import { gateJoin, oldNodeObject } from "./gate-join.ts";

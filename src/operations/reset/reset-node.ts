@@ -10,13 +10,14 @@
 
 import type { Node } from "../../desired/cluster/cluster.ts";
 import { etcdMembers } from "../../health/etcd-members.ts";
+import { memberOf } from "../../health/member-of.ts";
 import type { NodeFacts } from "../../health/observation.ts";
 import { UserError } from "../../shared/errors.ts";
 import { factsOf, type NodeContext, type NodeTask, type NodeView, rebootedSince } from "../execution/node-task.ts";
 import type { PowerControl, ResetRequest } from "../ports/node-control.ts";
 import type { TaskStatus } from "../state/planned-task.ts";
 import { disruptNode, takeDown, uncordonCurrentNode } from "../steps/disrupt-node.ts";
-import { memberOf, removeMember } from "../steps/remove-member.ts";
+import { removeMember } from "../steps/remove-member.ts";
 import { verifyWiped } from "../steps/verify-wiped.ts";
 import { waitUntilBack, waitUntilGone } from "../steps/wait-for-node.ts";
 

@@ -24,8 +24,7 @@ const lostConnectionCodes = [silentPeerCode, "ETIMEDOUT", "EHOSTUNREACH", "ENETU
 /** Explains a failure without a gRPC status from the server, such as a failed dial or a lost connection. */
 export function classifyConnection(error: DialError | ConnectError, attempt: Attempt): CallFailure {
   if (error instanceof DialError && error.reason === "silent") return endpointFailure(noResponse, attempt);
-  if (error instanceof DialError && error.reason === "maintenance")
-    return endpointFailure(inMaintenance(attempt), attempt);
+  if (error instanceof DialError && error.reason === "maintenance") return endpointFailure(inMaintenance, attempt);
 
   const proxy = findProxyError(error);
   if (proxy !== undefined)
@@ -98,13 +97,11 @@ const closedAfterHandshake = credential(
 const noResponse = unreachable("doesn't respond");
 const failedHandshake = unreachable("failed the TLS handshake");
 
-function inMaintenance({ node }: Attempt): NodeProblem {
-  return {
-    kind: "maintenance",
-    message: "is in maintenance mode: it has no config yet",
-    hint: `Run \`join ${node.name}\` to add it to the cluster, or \`bootstrap\` for a new cluster.`,
-  };
-}
+const inMaintenance: NodeProblem = {
+  kind: "maintenance",
+  message: "is in maintenance mode: it has no config yet",
+  hint: "Check the machine's console. If it has booted from the Talos ISO, run `health` for the next step.",
+};
 
 const checkProxy = "Check the node, and the proxy in the talosconfig's proxy-url or in HTTPS_PROXY and NO_PROXY.";
 const checkNetwork = "Check the network between here and the endpoint.";

@@ -96,7 +96,7 @@ const unavailableRules: readonly UnavailableRule[] = [
     pattern: /x509|certificate/i,
     kind: "maintenance",
     message: "has a certificate from an unknown CA",
-    hint: "Check whether it is in maintenance mode or belongs to another cluster. If it is a new node, add it with `join`.",
+    hint: "Check whether it is in maintenance mode or belongs to another cluster.",
   },
   {
     pattern: /no such host|name resolver|produced zero addresses|server misbehaving/i,
