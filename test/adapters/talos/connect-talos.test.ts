@@ -56,6 +56,7 @@ describe("reading a node", () => {
         arch: "",
         config: new Uint8Array(Buffer.from(config)),
         extensions: [],
+        kernel: { bootsUki: false },
         secureBoot: false,
         bootTime: 1_760_000_000,
       },

@@ -72,7 +72,7 @@ test.each([
   await node.until(({ isUp, version }) => isUp && version === "v1.13.9");
 
   const commandLine = expect.stringMatching(isKept ? / quiet$/ : /pti=on$/);
-  const reading = await read(await connectNodes(cluster), cluster, "talos-w01");
+  const reading = await read(await connectNodes(cluster, { endpoints: [node.endpoint] }), cluster, "talos-w01");
   expect(reading).toMatchObject({ live: { kernel: { bootsUki: false, commandLine } } });
 });
 
