@@ -92,7 +92,7 @@ test("with approval: a command that waits for its reviewer; then alone", async (
       "talos-chatops",
       commentEvent(scene.from, { issue, comment: world.comment(issue, { author: "alice", body }) }),
     );
-  expect(await say("/talos apply talos-m02")).toEqual(["plan done", "operate waiting"]);
+  expect(await say("/talos apply talos-m02 --allow network")).toEqual(["plan done", "operate waiting"]);
 
   await setup("--reviewers none --yes");
   merge();
