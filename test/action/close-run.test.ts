@@ -2,16 +2,20 @@ import { describe, expect, it, vi } from "vitest";
 import { addJob, completeJob } from "../../simulators/github/runs/job-lifecycle.ts";
 import { startRun } from "../../simulators/github/runs/run-lifecycle.ts";
 import { closeRun } from "../../src/action/close-run.ts";
+import { findCluster } from "../../src/action/job/find-clusters.ts";
+import { dashboardOf } from "../../src/action/job/post-problem.ts";
+import { updateDashboard } from "../../src/adapters/github/dashboard-issue.ts";
 import { commandTitle, openStates } from "../../src/report/operation/command-status.ts";
 import { statesIn } from "../support/comment-facts.ts";
-import { allPermissions } from "../support/github.ts";
+import { dashboardsOf } from "../support/dashboard.ts";
+import { allPermissions, calm } from "../support/github.ts";
 import { startRequestScene } from "../support/request-scene.ts";
 
 const command = "reboot talos-m02";
 const environment = "talos-main";
 
-/** alice's operation has bob's approval, but its job ends in the queue. Returns the comments that the job `close` posts. */
-async function closeAfter(conclusion: "cancelled" | "failure"): Promise<readonly string[]> {
+/** alice's operation has bob's approval, but its job ends in the queue. Returns what the job `close` posts. */
+async function closeAfter(conclusion: "cancelled" | "failure") {
   const scene = await startRequestScene();
   const { world, repository, issue, comment, sha } = scene;
   const run = startRun(world.state, repository, {
@@ -45,24 +49,28 @@ async function closeAfter(conclusion: "cancelled" | "failure"): Promise<readonly
   const github = scene.connect({ ...allPermissions, actions: "read" });
   const quickJob = { ...job, repository: { ...job.repository, github } };
 
+  const reviews = "✋ `reboot talos-m02` is waiting for approval.";
+  const cluster = (await findCluster("main", job)) ?? expect.fail("no cluster");
+  await updateDashboard(github, dashboardOf(cluster, { reviews }, job.publisher), calm);
+
   // The job prints an annotation, which would show up in our own CI.
   const print = vi.spyOn(process.stdout, "write").mockReturnValue(true);
   const event = { author: comment.user, lines: [command], pullRequest: issue.number };
   await closeRun({ kind: "command", event }, quickJob).finally(() => print.mockRestore());
-  return issue.comments.slice(1).map(({ body }) => body);
+  return { comments: issue.comments.slice(1).map(({ body }) => body), dashboard: dashboardsOf(scene)[0]?.body };
 }
 
 describe("closeRun() for a job that no runner has taken", () => {
   it("calls nobody if a person has cancelled the job", async () => {
-    const comments = await closeAfter("cancelled");
+    const { comments } = await closeAfter("cancelled");
     expect(statesIn(comments)).toEqual(["stopped"]);
     expect(comments.join()).not.toContain("@alice");
   });
 
   it("calls the requester and the approver if the job has failed", async () => {
-    expect(await closeAfter("failure")).toEqual([
-      expect.stringMatching(/✋ @alice @bob.*No runner picked up the job/s),
-    ]);
+    const { comments, dashboard } = await closeAfter("failure");
+    expect(comments).toEqual([expect.stringMatching(/✋ @alice @bob.*No runner picked up the job/s)]);
+    expect(dashboard).not.toContain("waiting for approval");
   });
 });
 

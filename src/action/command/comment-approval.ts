@@ -6,6 +6,7 @@ import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { Connector } from "../job/connector.ts";
 import { createApprovalId } from "./approval-id.ts";
+import { describeCliCommand } from "./approval-policy.ts";
 import type { CommandContext } from "./command-context.ts";
 import type { CommandEvent, CommentApproval } from "./command-event.ts";
 import { commandIn, readCommentLines } from "./verify-command.ts";
@@ -67,7 +68,10 @@ export async function findDecisionRefusal(
   if (isRequester) {
     // Requesters may always withdraw their own commands.
     if (name === "reject") return undefined;
-    return new UserError("You can't approve your own command", { code: "self_approval", hint });
+    return new UserError("You can't approve your own command", {
+      code: "self_approval",
+      hint: `${hint} Or run ${describeCliCommand({ command, cluster })}.`,
+    });
   }
 
   const { kind, reason } = authorizeCommand(command, cluster, await context.rightsOf(author, cluster));

@@ -6,6 +6,7 @@ import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { composeEnding } from "../../report/dashboard/compose-nodes.ts";
 import type { Sections } from "../../report/dashboard/render-dashboard.ts";
 import { type Ending, requiresAction } from "../../report/operation/ending-status.ts";
+import type { PlannedOperation } from "../command/planned-operation.ts";
 import type { Job } from "../job/open-job.ts";
 import { describeError } from "../job/outputs.ts";
 import { dashboardOf } from "../job/post-problem.ts";
@@ -23,9 +24,13 @@ export function updateDashboards(job: Job): Promise<void> {
   }));
 }
 
-/** Updates only the list of pending reviews, for a job that can't reach the cluster. */
-export function updateReviews(clusterName: string, job: Job): Promise<void> {
-  return update([clusterName], job, async (cluster, { name }) => ({ reviews: await readReviews(cluster, name, job) }));
+/**
+ * Updates only the list of pending reviews, because an operation no longer waits for its review.
+ * A job that has opened the cluster leaves that to `updateDashboards`.
+ */
+export async function updateReviews({ cluster: clusterName, environment }: PlannedOperation, job: Job): Promise<void> {
+  if (environment === "" || job.connector.usedClusters.has(clusterName)) return;
+  await update([clusterName], job, async (cluster, { name }) => ({ reviews: await readReviews(cluster, name, job) }));
 }
 
 /**

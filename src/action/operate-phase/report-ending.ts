@@ -7,7 +7,7 @@ import { type Aftermath, describeEnding } from "../../report/notice/describe-end
 import type { Ending } from "../../report/operation/ending-status.ts";
 import { audienceOfPlanned } from "../command/audience.ts";
 import { type PlannedOperation, parseOperation } from "../command/planned-operation.ts";
-import { showEndingOnDashboard } from "../dashboard/update-dashboards.ts";
+import { showEndingOnDashboard, updateReviews } from "../dashboard/update-dashboards.ts";
 import { findCluster } from "../job/find-clusters.ts";
 import type { Job } from "../job/open-job.ts";
 import { describeError } from "../job/outputs.ts";
@@ -87,6 +87,7 @@ export async function notifyOfRefusal(
   const audience = audienceOfPlanned(operation, verified?.approvedBy);
   const ending = endingOfError(error, "refused", { operation, cluster }, job.publisher);
   await reportEnding(ending, { number: operation.number, audience, cluster }, job, writeComment);
+  await updateReviews(operation, job);
 }
 
 /** Describes an operation that an error has ended before it had any progress. */

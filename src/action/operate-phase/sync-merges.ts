@@ -141,7 +141,7 @@ async function verifyReview(
   if (push === undefined || push.id !== planned.push) {
     throw planChangedError("this is no longer the latest push");
   }
-  if (environment !== (await findReviewEnvironment(cluster, repository))) {
+  if (environment !== (await findReviewEnvironment(cluster, push.by, repository))) {
     throw planChangedError("the cluster's settings have changed since the plan");
   }
 

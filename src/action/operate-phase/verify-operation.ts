@@ -138,9 +138,11 @@ function assumedRisk({ environment }: PlannedOperation, cluster: Cluster): Risk 
 
 /** Returns the current approval policy, and checks that the cluster and environment are the planned ones. */
 function requireSamePolicy(subject: Subject, cluster: Cluster, risk: Risk): ApprovalPolicy {
-  const { operation, context } = subject;
+  const { operation, command, context } = subject;
   // Skipping the policy is only safe because `verifyResume` checks the journal's approval under the same condition.
-  const policy: ApprovalPolicy = keepsApproval(subject) ? { kind: "none" } : choosePolicy(cluster, risk, context.event);
+  const policy: ApprovalPolicy = keepsApproval(subject)
+    ? { kind: "none" }
+    : choosePolicy({ command, cluster, risk }, context.event);
   if (cluster.name === operation.cluster && environmentOf(policy) === operation.environment) return policy;
   throw planChangedError("the cluster's settings have changed since the plan");
 }

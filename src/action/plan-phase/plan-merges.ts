@@ -109,7 +109,7 @@ async function planCluster(cluster: Cluster, sha: string, read: ReadReport, { co
   if (notice.kind !== "asked") return undefined;
 
   // The sync requires confirmation, which a reviewer can give by approving the operate job's environment.
-  const environment = await findReviewEnvironment(cluster, repository);
+  const environment = await findReviewEnvironment(cluster, push.by, repository);
   if (!environment || plan === undefined) return undefined;
 
   const { value: digest, parts } = plan.digest;

@@ -1,11 +1,23 @@
 import { describe, expect, it } from "vitest";
 import { choosePolicy, requireReviewers } from "../../../src/action/command/approval-policy.ts";
 import { openCommand } from "../../../src/action/command/command-context.ts";
+import type { Job } from "../../../src/action/job/open-job.ts";
+import type { Risk } from "../../../src/chatops/command.ts";
+import type { Cluster } from "../../../src/desired/cluster/cluster.ts";
 import { startRequestScene } from "../../support/request-scene.ts";
 import { readCluster } from "../../support/world/operate-scene.ts";
 import { World } from "../../support/world/world.ts";
 
 const unavailable = (reason: string) => ({ code: "approval_unavailable", message: expect.stringContaining(reason) });
+const requestOf = (cluster: Cluster, risk: Risk) => ({ command: { name: "continue" } as const, cluster, risk });
+
+async function checkReviewers(environment: string, { repository }: Job) {
+  const request = requestOf(await readCluster(new World({}), {}), "change");
+  return requireReviewers(environment, request, {
+    event: { author: { login: "alice", id: 0 }, lines: [] },
+    repository,
+  });
+}
 
 describe("choosePolicy()", () => {
   async function choose(destroy: "cli" | "comment" | "environment", { isComment = false } = {}) {
@@ -14,7 +26,7 @@ describe("choosePolicy()", () => {
     const cluster = await openCommand(event, run().repository).clusterOf({ name: "help" });
 
     const approvals = { ...cluster.approvals, destroy };
-    return choosePolicy({ ...cluster, approvals }, "destroy", {
+    return choosePolicy(requestOf({ ...cluster, approvals }, "destroy"), {
       ...event,
       id: isComment ? String(comment.id) : undefined,
     });
@@ -35,7 +47,7 @@ describe("choosePolicy()", () => {
     const cluster = { ...(await readCluster(new World({}), {})), environment: undefined };
     const approvals = { ...cluster.approvals, change: "environment" } as const;
     const event = { author: { login: "alice", id: 1 }, lines: [] };
-    expect(() => choosePolicy({ ...cluster, approvals }, "change", event)).toThrow(
+    expect(() => choosePolicy(requestOf({ ...cluster, approvals }, "change"), event)).toThrow(
       expect.objectContaining(unavailable("no environment")),
     );
   });
@@ -44,7 +56,7 @@ describe("choosePolicy()", () => {
     const cluster = { ...(await readCluster(new World({}), {})), environment: "talos-main" };
     const approvals = { ...cluster.approvals, change, destroy: "environment" } as const;
     const event = { id: "1", author: { login: "alice", id: 1 }, lines: [] };
-    expect(choosePolicy({ ...cluster, approvals }, "destroy", event).kind).toBe("environment");
+    expect(choosePolicy(requestOf({ ...cluster, approvals }, "destroy"), event).kind).toBe("environment");
   });
 
   it("doesn't let a comment replace an environment", async () => {
@@ -61,7 +73,7 @@ describe("requireReviewers()", () => {
     world.addEnvironment(repository, "open", { reviewers: [] });
     world.addEnvironment(repository, "limited", { reviewers: [], branches: "protected" });
     world.addEnvironment(repository, "reviewed", { reviewers: [world.addUser("bob")] });
-    const verify = (name: string) => requireReviewers(name, "change", run().repository);
+    const verify = (name: string) => checkReviewers(name, run());
 
     await expect(verify("missing")).rejects.toMatchObject(unavailable("doesn't exist"));
     await expect(verify("open")).rejects.toMatchObject(unavailable("has no required reviewers"));
@@ -74,7 +86,7 @@ describe("requireReviewers()", () => {
     world.addEnvironment(repository, "open", { reviewers: [] });
     const job = run({ "INPUT_GITHUB-TOKEN": world.addWorkflowToken(repository, { contents: "read" }).value });
 
-    await expect(requireReviewers("open", "change", job.repository)).rejects.toMatchObject(
+    await expect(checkReviewers("open", job)).rejects.toMatchObject(
       unavailable("returned 403: Resource not accessible"),
     );
   });
