@@ -35,6 +35,8 @@ export interface ComparedField {
   /** The display name. Redact it before showing it, because it can contain text from the node. */
   readonly name: string;
   readonly part: "talos" | "kubernetes" | "config";
+  /** For a version field: the desired release, such as `Talos v1.13.9`. Redact it before showing it. */
+  readonly release?: string;
   /** One change of the value can combine several edits, as in a list or free text. */
   readonly isCompound?: boolean;
   /** The desired value, with its secrets resolved. */
@@ -124,7 +126,9 @@ function listFields(desired: DesiredState, live: LiveNode, limitsGuesses: boolea
 
 function versionField(of: "Talos" | Component, wanted: string, live: readonly string[]): PlainField {
   const name = versionName(of);
-  return { plainId: name, name, part: of === "Talos" ? "talos" : "kubernetes", wanted, written: wanted, live };
+  const [part, product] = of === "Talos" ? (["talos", "Talos"] as const) : (["kubernetes", "Kubernetes"] as const);
+  const release = wanted === unset ? undefined : `${product} ${wanted}`;
+  return { plainId: name, name, part, release, wanted, written: wanted, live };
 }
 
 /**

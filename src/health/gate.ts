@@ -22,6 +22,8 @@ export interface GateFinding extends Problem {
   /** The observed facts, such as `talos-m01: 2 of 3 members`. */
   readonly evidence: readonly string[];
   readonly node?: string;
+  /** A link to the report of the earlier failure, for `change_failed_before`. */
+  readonly url?: string;
   /** The name for `--allow` that makes this finding a warning. Set by `requireConsent`. */
   readonly consent?: ConsentName;
   /** Unless it is refused, the operation waits or pauses for this finding. A pull request's forecast lists these. */

@@ -8,6 +8,7 @@ import { isSurprise } from "../health/surprises.ts";
 import { acceptsList, type ConsentName, consentReasons } from "../shared/consents.ts";
 import { logText, shortLines } from "../shared/plain-text.ts";
 import { isAlert } from "./render-alerts.ts";
+import { isFailedChange } from "./render-failed-changes.ts";
 import { bold, codeSpan, escapeMarkdown, hintText, htmlText } from "./text/escape-markdown.ts";
 import { alertBlock, bulletList, foldedList, paragraph } from "./text/markdown.ts";
 import { isLarge, listNames } from "./text/node-tables.ts";
@@ -26,13 +27,17 @@ export function isPlanLine({ severity }: Pick<GateFinding, "severity">): boolean
   return severity === "info";
 }
 
-/** Splits findings by place in a plan: `lead` at the top, informational `lines` below the table, and the `rest`. */
-export function splitLead(findings: Findings): Readonly<Record<"lead" | "rest" | "lines", Findings>> {
+/**
+ * Splits findings by place in a plan: `failed` changes before any offer, `lead` at the top, informational `lines` below
+ * the table, and the `rest`.
+ */
+export function splitLead(findings: Findings): Readonly<Record<"failed" | "lead" | "rest" | "lines", Findings>> {
   // A surprise comes first, unless an error keeps the plan from running anyway.
   const isLead = findings.some(isBlocking) ? isUpgraderConflict : isSurprise;
   return {
+    failed: findings.filter(isFailedChange),
     lead: findings.filter(isLead),
-    rest: findings.filter((one) => !isLead(one) && !isPlanLine(one)),
+    rest: findings.filter((one) => !isFailedChange(one) && !isLead(one) && !isPlanLine(one)),
     lines: findings.filter(isPlanLine),
   };
 }
@@ -147,12 +152,13 @@ export function terminalFindings(
   { errorLabel = "refused:", maxEvidence = 8 } = {},
 ): readonly string[] {
   return groupAlike(listShown(findings)).map(({ finding, others }) => {
-    const { code, message, evidence, hint } = finding;
+    const { code, message, evidence, hint, url } = finding;
     const label = isBlocking(finding) ? paint(errorLabel, "red", options) : paint("warning:", "yellow", options);
     const title = wrapText(`${label} ${logLine(message)} ${paint(`(${code})`, "dim", options)}`, options.width);
     const list = shortLines(evidence, listsAccepted(finding) ? Infinity : maxEvidence).map((line) =>
       wrapText(`  - ${logLine(line)}`, options.width, "    "),
     );
+    if (url !== undefined) list.push(`  - ${logLine(url)}`);
     if (others.length > 0) list.push(wrapText(`  Also affects ${listNames(others, logText)}`, options.width, "    "));
     if (isPlanLine(finding))
       return [wrapText(logLine(`${message}. ${hint ?? ""}`.trim()), options.width), ...list].join("\n");

@@ -50,6 +50,8 @@ const meanings = {
   ended: { phrase: "", sign: "🛑" },
   /** A user aborted a sync, so changes from Git remain unapplied. */
   aborted: { phrase: "was aborted", sign: "🛑" },
+  /** Git has a change that has failed. Another line says whether action is required. */
+  "failed-before": { phrase: "", sign: "⚠️" },
   locked: { phrase: "", sign: "🔒" },
   unknown: { phrase: "", sign: "⚪" },
   done: { phrase: "succeeded", event: "succeeded", sign: "🟢" },

@@ -443,7 +443,7 @@ function checkEnd(model: Model): readonly string[] {
   // A config that went to a node together with the bad release has failed with it.
   const hasRolledBack = world.log.some((line) => line.startsWith("rollback "));
   const sharesFailure = ({ notice }: Shown) =>
-    hasRolledBack && notice?.kind === "asked" && /earlier rollout .*sysctls.* didn't finish/.test(notice.reason);
+    hasRolledBack && notice?.kind === "asked" && /unsuccessful change .*sysctls/.test(notice.reason);
   const mustSucceed = merged.find((pull) => pull === approved && !isBad(pull) && !sharesFailure(pull));
   const forgotten = merged.filter(
     (pull) =>

@@ -109,7 +109,10 @@ describe.concurrent("Renovate's pull request", () => {
     const writes = scene.cluster.writes().length;
     const jobs = await pull.merge("squash", {}, "renovate[bot]");
     expect(states(jobs.filter(({ state }) => state !== "skipped"))).toEqual(["plan done"]);
-    expect(lastComment()).toContain("An earlier rollout");
+    expect(lastComment()).toContain("change_failed_before");
+    expect(dashboardsOf(scene)[0]?.body.split("<!-- nodes -->")[0]).toMatch(
+      /v1\.11\.5 .* talos-m02.*\/actions\/runs\//,
+    );
     expect(scene.cluster.writes()).toHaveLength(writes);
   });
 

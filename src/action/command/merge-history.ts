@@ -25,7 +25,7 @@ import { readMergedSources } from "../job/read-sources.ts";
 import { branchOf, type JobRepository } from "../job/repository.ts";
 import { environmentUnreadable } from "./approval-policy.ts";
 import { postMergeNotice } from "./post-merge-notice.ts";
-import { isOutcome, readShownState, showOutcome, syncCheckOf } from "./sync-check.ts";
+import { isOutcome, readShownState, showOutcome, syncCheckOf, withFailedChanges } from "./sync-check.ts";
 import { verifyRun } from "./verify-command.ts";
 
 /**
@@ -68,9 +68,9 @@ export function openMergeHistory(
     filesAt,
     readSources: (number) => readMergedSources(number, cluster, repository),
     list: (sha) => listFrom(sha)(),
-    async showOutcome(push, state) {
+    async showOutcome(push, state, offered) {
       const details = push.pull ? `the comments on #${push.pull.number}` : `[the run](${publisher.links.runUrl})`;
-      const summary = `See ${details}. The check \`${planCheck}\` has the diff.`;
+      const summary = withFailedChanges(`See ${details}. The check \`${planCheck}\` has the diff.`, offered, cluster);
       await showOutcome(
         github,
         { cluster, sha: checkedSha(push), state, summary },
@@ -79,7 +79,9 @@ export function openMergeHistory(
     },
     async listOutcomes(sha) {
       const found = await listCheckRuns(github, { name: syncCheck, sha }, { signal });
-      return found.flatMap(({ externalId, at }) => (isOutcome(externalId) ? [{ outcome: externalId, at }] : []));
+      return found.flatMap(({ externalId, at, url }) =>
+        isOutcome(externalId) ? [{ outcome: externalId, at, url }] : [],
+      );
     },
     readShown: (push) => readShownState(github, cluster, push, { signal }),
     async listPlans({ headSha: sha }) {

@@ -6,8 +6,11 @@ import type { OperationCommand } from "../../chatops/command.ts";
 import { syncsAll } from "../../chatops/command-table.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { Abortable } from "../../health/probes.ts";
+import type { OperationPlan } from "../../operations/engine/planning/operation-spec.ts";
 import { checkedSha, type MergeOutcome } from "../../operations/on-merge/merge-ports.ts";
 import type { Push } from "../../operations/state/merge-schema.ts";
+import { aboutCluster } from "../../report/complete-hint.ts";
+import { failedChangeLine, isFailedChange } from "../../report/render-failed-changes.ts";
 
 /** Returns the name of the cluster's sync check. */
 export const syncCheckOf = ({ name }: Pick<Cluster, "name">): string => `talos sync / ${name}`;
@@ -47,6 +50,12 @@ interface SyncCheck<State> {
   readonly state: State;
   /** Markdown. */
   readonly summary: string;
+}
+
+/** Puts the failed changes that a plan would retry before a check's summary. */
+export function withFailedChanges(summary: string, plan: OperationPlan | undefined, cluster: Cluster): string {
+  const findings = plan?.redactor.data(plan.findings.filter(isFailedChange)) ?? [];
+  return [...findings.map((finding) => `⚠️ ${failedChangeLine(finding, aboutCluster(cluster))}`), summary].join("\n\n");
 }
 
 /** Shows how the sync of a commit has ended. */

@@ -8,6 +8,7 @@ import type { LockState } from "../../operations/ports/cluster-lock.ts";
 import { writeIds } from "../../operations/state/object-change.ts";
 import { inComment, withConsents, withPlanId } from "../../report/complete-hint.ts";
 import { completeFindings } from "../../report/operation/operation-plan.ts";
+import { isFailedChange } from "../../report/render-failed-changes.ts";
 import { isBlocking, isPlanLine } from "../../report/render-findings.ts";
 
 interface ForecastContext {
@@ -54,6 +55,7 @@ export function describePlan(plan: OperationPlan, context: ForecastContext) {
     },
     objects,
     conflicts,
+    failedChanges: findings.filter(isFailedChange),
     losses: findings.filter(isLoss),
     warnings: listWarnings(findings, context),
     writeIds: writeIds(objects),
@@ -93,7 +95,8 @@ function listWarnings(
   const repeatsAdvice = ({ code, node = "" }: GateFinding) =>
     (code === "node_unreachable" || code === "node_left_out") && advisedNodes.includes(node);
   const isShownElsewhere = (finding: GateFinding) =>
-    isUpgraderConflict(finding) || isLoss(finding) || repeatsAdvice(finding) || shownCodes.includes(finding.code);
+    [isUpgraderConflict, isFailedChange, isLoss, repeatsAdvice].some((is) => is(finding)) ||
+    shownCodes.includes(finding.code);
 
   return findings
     .filter((finding) => !isPlanLine(finding) && !isShownElsewhere(finding))

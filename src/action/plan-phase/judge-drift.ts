@@ -23,6 +23,7 @@ import { type Difference, type PendingOperation, pendingOperation, type SyncStat
 
 export interface Explanations extends Pick<SyncState, "push" | "isAborted">, Pick<Comparison, "conflicts" | "changes"> {
   readonly operation?: PendingOperation;
+  readonly failures?: Comparison["failures"];
   /** The nodes that differ only in the installer image of their configs. */
   readonly upgraded?: readonly string[];
   /** The unmerged pull requests that were applied to nodes, by number: `trial` if open, `abandoned` if closed. */
@@ -39,11 +40,11 @@ export function compareWithRecord(
   // Without `onMerge: sync`, the record of the nodes doesn't follow Git, so it can't tell drift from a pending merge.
   const areNodesStale = context.cluster.onMerge !== "sync";
   const applied = state.applied && areNodesStale ? { ...state.applied, nodes: {} } : state.applied;
-  const { conflicts, changes } = compareStates(
+  const { conflicts, failures, changes } = compareStates(
     { configs, deliveries: findDeliveries(operation?.record, configs) },
     applied,
   );
-  return { ...state, operation, conflicts, changes };
+  return { ...state, operation, conflicts, failures, changes };
 }
 
 /** Lists the reasons for which these nodes differ. A node can have several. */

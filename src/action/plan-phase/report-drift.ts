@@ -7,9 +7,10 @@ import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { SafeNodeDiff } from "../../diff/redaction/redacted.ts";
 import { planSync } from "../../operations/on-merge/plan-sync.ts";
 import type { Notice } from "../../operations/ports/notifier.ts";
+import { describeFailedChanges } from "../../operations/rules/describe-failed-changes.ts";
 import { aboutCluster } from "../../report/complete-hint.ts";
 import { wasNotifiedAbout } from "../../report/dashboard/render-dashboard.ts";
-import { describeUnreachableNodes, renderDrift } from "../../report/notice/describe-drift.ts";
+import { type DriftReport, describeUnreachableNodes, renderDrift } from "../../report/notice/describe-drift.ts";
 import { beforeChanges, listUnreachable } from "../../report/notice/read-aftermath.ts";
 import { hasDrifted, isMatch, isMissing, isSettled, lacksOnlyInstaller } from "../../report/plan/plan-facts.ts";
 import { type Difference, groupDifferences, resolvesWhenInSync } from "../../report/sync-state.ts";
@@ -51,7 +52,7 @@ export async function reportDrift(diff: ClusterDiff, comparison: Comparison, job
 
 async function reportLiveDiff(diff: PlannedDiff, comparison: Comparison, job: Job): Promise<void> {
   const { cluster } = comparison;
-  const { safe } = diff.result;
+  const { safe, redactor } = diff.result;
   const isDefaultBranch = comparison.sha === comparison.settingsSha;
   const differing = namesOf(safe.nodes.filter(hasDrifted));
   const unreachable = namesOf(safe.nodes.filter(isMissing));
@@ -59,11 +60,13 @@ async function reportLiveDiff(diff: PlannedDiff, comparison: Comparison, job: Jo
   const found = needsReasons ? await readExplanations(diff, comparison, job).catch(ignoreUserError) : undefined;
   const explanations = found ?? noExplanations;
   const differences = explainDifferences(differing, explanations);
+  const omitsNodeText = job.publisher.isPublished;
+  const failedChanges = redactor.data(describeFailedChanges(explanations.failures ?? [], { redactor, omitsNodeText }));
   const unselected = listUnselected(safe.nodes, cluster);
   // A check of only some nodes can show that the cluster has drifted, but not that it is in sync.
   const isConclusive = differing.length > 0 || unselected.length === 0;
   if (isDefaultBranch && isConclusive && diff.showsDetails)
-    noteDiff(cluster, { plan: safe, drift: diff.drift, differences }, job);
+    noteDiff(cluster, { plan: safe, drift: diff.drift, differences, failedChanges }, job);
 
   const possiblyUnreachable = [...namesOf(safe.nodes.filter(mayBeUnreachable)), ...unselected];
   // Returns undefined if the dashboard is unreadable. Every outage then counts as new, and none as over.
@@ -79,7 +82,7 @@ async function reportLiveDiff(diff: PlannedDiff, comparison: Comparison, job: Jo
   const newlyUnreachable = unreachable.filter((name) => !alreadyNotified?.includes(name));
   if (comparison.notifiesUsers) {
     await reportUnreachable(findUnexplainedOutages(newlyUnreachable, explanations), comparison, job);
-    await reportNewDrift(differences, { ...diff, push: explanations.push }, cluster, job);
+    await reportNewDrift(differences, { ...diff, push: explanations.push, failedChanges }, cluster, job);
   }
 
   // This must follow the reports above, because posting them changes what `hasNotifiedUsers` returns.
@@ -177,7 +180,11 @@ async function resolvePushCheck({ cluster, sha }: Comparison, job: Job): Promise
 /** Posts the drift report for abandoned trials, and for differences that no notice or pending sync covers. */
 async function reportNewDrift(
   differences: readonly Difference[],
-  { issue: diffText, push }: Pick<PlannedDiff, "issue"> & Pick<Explanations, "push">,
+  {
+    issue: diffText,
+    push,
+    failedChanges,
+  }: Pick<PlannedDiff, "issue"> & Pick<Explanations, "push"> & Pick<DriftReport, "failedChanges">,
   cluster: Cluster,
   { publisher }: Job,
 ): Promise<void> {
@@ -200,7 +207,7 @@ async function reportNewDrift(
   const wasNotifiedByPush = stuckPush && abandoned.length === 0;
   const people = wasNotifiedByPush ? [] : await publisher.usersToMention(requesters);
   const diff = publisher.isPublished ? undefined : diffText; // left out where anyone can read the report
-  const report = { nodes: differing, abandoned, people, stuckPush, diff };
+  const report = { nodes: differing, abandoned, people, stuckPush, failedChanges, diff };
   // A new incident ID gets a new comment, so the requester of each newly abandoned trial is notified.
   const incident = abandoned.map(({ pullRequest }) => pullRequest).join() || undefined;
   const body = renderDrift(report, { ...aboutCluster(cluster), ...publisher.links });

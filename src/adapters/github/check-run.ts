@@ -177,8 +177,16 @@ async function createAll(github: GitHub, inputs: readonly object[], options: Git
 export async function listCheckRuns(github: GitHub, place: CheckPlace, options: GitHubCallOptions) {
   return (await readCheckRuns(github, place, options))
     .toSorted((a, b) => b.id - a.id)
-    .flatMap(({ conclusion, completed_at: at, external_id: externalId, output: { summary } }) =>
-      at ? { at: Date.parse(at), conclusion, externalId: externalId ?? "", summary: summary ?? "" } : [],
+    .flatMap(({ conclusion, completed_at: at, external_id: externalId, html_url: url, output: { summary } }) =>
+      at
+        ? {
+            at: Date.parse(at),
+            conclusion,
+            externalId: externalId ?? "",
+            summary: summary ?? "",
+            url: url ?? undefined,
+          }
+        : [],
     );
 }
 

@@ -23,6 +23,14 @@ export const nodeCodes = {
     when: "the command ends with `@plan-…`, and its changes or its surprises differ from that plan",
     fix: "Read the new plan, and comment the command that it offers.",
   },
+  change_failed_before: {
+    isSurprise: false,
+    isAdvice: true,
+    areas: [],
+    severity: "warning",
+    when: "the plan applies a change that [has failed before](../guides/sync.md#failed-and-aborted-syncs)",
+    fix: "Revert the failed change in Git. Only retry the change after you have fixed the cause of the failure.",
+  },
   changed_by_hand: {
     isSurprise: true,
     isAdvice: true,

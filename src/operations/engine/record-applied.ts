@@ -8,15 +8,10 @@
 
 import pMap from "p-map";
 import { syncsAll } from "../../chatops/command-table.ts";
-import {
-  type ComparedField,
-  compareFields,
-  isChange,
-  type NodeFields,
-  versionChange,
-} from "../../diff/compare-fields.ts";
+import { type ComparedField, compareFields, isChange, type NodeFields } from "../../diff/compare-fields.ts";
 import { type KeyedHash, openKeyedHash } from "../../diff/keyed-hash.ts";
-import type { OperationIntent } from "../../health/intent.ts";
+import { createNameRedactor } from "../../health/create-name-redactor.ts";
+import { shorten } from "../../shared/plain-text.ts";
 import { bugOf, type Execution, type ExecutionResult } from "../execution/execution.ts";
 import { retryKubernetes } from "../execution/poll.ts";
 import type { ClusterLock } from "../ports/cluster-lock.ts";
@@ -26,11 +21,13 @@ import { recordFor, withArrivals, withDeliveries, withFinalValues, withSent } fr
 import { withCancel, withResumption } from "../rules/suspension.ts";
 import { withoutMerged, withTrial } from "../rules/trials.ts";
 import { isFromGit } from "../state/approval.ts";
-import type { LastApplied } from "../state/merge-schema.ts";
-import { isDone, type NodeRecord, type OperationRecord } from "../state/operation-record.ts";
+import type { FailureReport, LastApplied } from "../state/merge-schema.ts";
+import { isDone, type NodeRecord, namesWithFault, type OperationRecord } from "../state/operation-record.ts";
 import { stateOf } from "../state/operation-status.ts";
+import { isChangeSuspected } from "../state/revert-hint.ts";
 import { changedNodes } from "./planning/compare-digests.ts";
 import type { ExecutablePlan } from "./planning/executable-plan.ts";
+import { filterByPart, versionsFromCommand } from "./planning/fields-to-set.ts";
 import type { OperatePorts, OperationSpec } from "./planning/operation-spec.ts";
 import { readKey } from "./read-key.ts";
 
@@ -39,7 +36,7 @@ interface RecordedOperation {
   readonly plan: ExecutablePlan;
   /** The journal that the operation has found in the Lease. */
   readonly found: OperationRecord | undefined;
-  readonly ports: Pick<OperatePorts, "isUnattended" | "write">;
+  readonly ports: Pick<OperatePorts, "holder" | "isUnattended" | "write">;
 }
 
 const concurrency = 8;
@@ -120,20 +117,6 @@ function compareAllFields(configs: ExecutablePlan["prepared"]["configs"], hash: 
   return compareFields(configs, hash, { limitsGuesses: false });
 }
 
-function filterByPart(
-  parts: readonly ComparedField["part"][] | undefined,
-  nodes: readonly NodeFields[],
-): readonly NodeFields[] {
-  return nodes.map(({ node, fields }) => ({ node, fields: fields.filter(({ part }) => parts?.includes(part)) }));
-}
-
-function versionsFromCommand({ nodes, kubernetesVersion }: OperationIntent, hash: KeyedHash): readonly NodeFields[] {
-  return nodes.flatMap(({ node, target }) => {
-    const version = kubernetesVersion ?? target?.version;
-    return version ? { node, fields: [versionChange(kubernetesVersion ? "kubelet" : "Talos", version, hash)] } : [];
-  });
-}
-
 /** Records the trials and the values to send. Clears the failures that are retried, and the aborts that are settled. */
 function recordStart(attempt: Attempt, execution: Execution): Promise<void> {
   const { plan, before, fieldsToSet } = attempt;
@@ -173,13 +156,15 @@ function manualSyncApprovedAt({ spec }: Attempt, { journal }: Execution): number
 }
 
 /** Records the values that the nodes have now, the changes that failed, and a cancellation. */
-async function recordEnd(attempt: Attempt, { state }: ExecutionResult, execution: Execution): Promise<void> {
+async function recordEnd(attempt: Attempt, result: ExecutionResult, execution: Execution): Promise<void> {
+  const { state } = result;
   const configs = await readAgain(attempt, execution);
   const after = compareAllFields(configs, attempt.hash);
   const reverted = listReverted(execution);
   const kept = configs.filter(({ name }) => !reverted.includes(name));
   const deliveries = findDeliveries(execution.journal.current(), kept);
   const failed = state === "failed" ? listFailed(attempt, after, execution) : [];
+  const report = state === "failed" ? reportFailure(attempt, result, execution) : undefined;
   const wasInGit = attempt.ports.isUnattended && !isTrial(attempt);
   // The lock records an `abort`, but not a canceled run. Both suspend automatic sync.
   const isCancelledWithoutAbort = state === "cancelled" && execution.journal.abortedBy() === undefined;
@@ -191,10 +176,27 @@ async function recordEnd(attempt: Attempt, { state }: ExecutionResult, execution
         recordableNodes(after, applied, attempt),
         createOwnValueTest(attempt, execution),
       );
-      const ended = { ...withValues, failures: withFailed(applied.failures, failed, { wasInGit }) };
+      const ended = { ...withValues, failures: withFailed(applied.failures, failed, { wasInGit, report }) };
       return isCancelledWithoutAbort ? withCancel(ended, execution.clock.now()) : ended;
     });
   await retryKubernetes(save, execution);
+}
+
+/** The record has to fit into an annotation, with up to `maxTrials` reasons. */
+const maxReasonLength = 400;
+
+function reportFailure({ plan, ports }: Attempt, { reason }: ExecutionResult, { journal }: Execution): FailureReport {
+  const { observation, redactor } = plan.prepared;
+  const nodes = namesWithFault("failed", journal.current());
+  const message = reason && redactor.text(createNameRedactor(observation, redactor)(reason.message));
+  return {
+    nodes,
+    // The code describes only one of several failed nodes.
+    wasRolledBack: nodes.length === 1 && reason?.code === "canary_failed",
+    isChangeSuspected: isChangeSuspected(journal.current(), reason),
+    reason: message && shorten(message, maxReasonLength),
+    url: ports.holder.url,
+  };
 }
 
 /** Returns the plan's configs with a fresh reading of each changed node. An unreachable node has no `live` config. */

@@ -3,6 +3,7 @@
 import { type ComparedField, compareFields, isChange, isOfSystem, type NodeFields } from "../../diff/compare-fields.ts";
 import { openKeyedHash } from "../../diff/keyed-hash.ts";
 import type { OperationPlan } from "../engine/planning/operation-spec.ts";
+import { findRetriedFailures, type RetriedFailure } from "../rules/failed-changes.ts";
 import { type Conflict, findConflicts, recordFor, withDeliveries, withGit } from "../rules/last-applied.ts";
 import type { LastApplied } from "../state/merge-schema.ts";
 import type { SyncContext } from "./merge-ports.ts";
@@ -11,6 +12,8 @@ export interface Comparison {
   /** The updated last-applied record. Undefined if the hash key couldn't be read from any control plane node. */
   readonly applied: LastApplied | undefined;
   readonly conflicts: readonly Conflict[];
+  /** The failed changes that Git still has, and that some nodes lack. */
+  readonly failures: readonly RetriedFailure[];
   /** The nodes that differ from Git, by name. `trial` means that all differences come from applied pull requests. */
   readonly changes: ReadonlyMap<string, "trial" | "other">;
   /** Every node was compared, and none differs. */
@@ -25,7 +28,8 @@ export function compareStates(
   stored: LastApplied | undefined,
 ): Comparison {
   const hash = openKeyedHash(configs);
-  if (hash === undefined) return { applied: undefined, conflicts: [], changes: new Map(), isEqual: false };
+  if (hash === undefined)
+    return { applied: undefined, conflicts: [], failures: [], changes: new Map(), isEqual: false };
 
   const nodes = compareFields(configs, hash);
   const applied = withGit(withDeliveries(recordFor(stored, hash), nodes, deliveries), nodes);
@@ -37,7 +41,8 @@ export function compareStates(
   const changes = new Map(
     differing.map((one) => [one.node.name, isOnlyTrial(one, conflicts) ? "trial" : "other"] as const),
   );
-  return { applied, conflicts, changes, isEqual: changes.size === 0 && nodes.length === configs.length };
+  const failures = findRetriedFailures(applied.failures, nodes);
+  return { applied, conflicts, failures, changes, isEqual: changes.size === 0 && nodes.length === configs.length };
 }
 
 /**

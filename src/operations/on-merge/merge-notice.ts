@@ -56,8 +56,8 @@ function describeCause(cause: Conflict["cause"], conflicts: readonly Conflict[],
     case "by_hand":
       return `The sync would overwrite a manual change to ${changes}. To keep that change, commit it`;
     case "failed":
-      // Don't list the nodes, because the failed change was never applied to most of them.
-      return `An earlier rollout of this change to ${nameFields(conflicts, plan)} didn't finish`;
+      // The finding `change_failed_before` says where and how it failed.
+      return `The sync would retry an unsuccessful change to ${nameFields(conflicts, plan)}`;
     case "no_record":
       return `There is no record yet of ${changes}, so the sync could overwrite a manual change`;
     case "not_from_git":

@@ -4,7 +4,12 @@ import type { Command } from "../../chatops/command.ts";
 import type { Identity } from "../../chatops/permission.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
-import type { OperatePorts, PreparePorts, PullRequestSources } from "../engine/planning/operation-spec.ts";
+import type {
+  OperatePorts,
+  OperationPlan,
+  PreparePorts,
+  PullRequestSources,
+} from "../engine/planning/operation-spec.ts";
 import type { ClusterLock } from "../ports/cluster-lock.ts";
 import type { MergedPull, MergeState, Push } from "../state/merge-schema.ts";
 import type { OperationRecord } from "../state/operation-record.ts";
@@ -60,15 +65,15 @@ export interface Reviewers {
 export interface MergeHistory {
   /** Lists the pushes from this commit back, newest first. Only the branch's last 50 pushes are searched. */
   list(sha: string): AsyncIterable<Push>;
-  /** Records the outcome as a check run on the push's commit. */
-  showOutcome(push: Push, outcome: MergeOutcome): Promise<void>;
+  /** Records the outcome as a check run on the push's commit. `offered` is the plan that the push's notice offers. */
+  showOutcome(push: Push, outcome: MergeOutcome, offered?: OperationPlan): Promise<void>;
   /**
    * Lists the outcomes from `showOutcome`, which are the only record while the Kubernetes API is down.
    * Anyone with write access can forge an outcome, so outcomes may stop a sync but must never start one.
    *
    * @param sha the result of `checkedSha`
    */
-  listOutcomes(sha: string): Promise<readonly { outcome: MergeOutcome; at: number }[]>;
+  listOutcomes(sha: string): Promise<readonly { outcome: MergeOutcome; at: number; url?: string }[]>;
   /** Returns the current state of the push's check. The state can be forged, so use it only for messages. */
   readShown(push: Push): Promise<{ readonly state: string; readonly at: number } | undefined>;
   /** Lists the summaries of the plan check runs on the last commit. An authentic summary ends with a `Receipt`. */

@@ -9,7 +9,8 @@ import { matchFailures, withFailed } from "../rules/failed-changes.ts";
 import { recordFor } from "../rules/last-applied.ts";
 import { suspendedSince, withCancel, withResumption } from "../rules/suspension.ts";
 import { isAborted } from "../state/approval.ts";
-import type { LastApplied, Push } from "../state/merge-schema.ts";
+import type { FailureReport, LastApplied, Push } from "../state/merge-schema.ts";
+import { isRevertRound, namesWithFault } from "../state/operation-record.ts";
 import { isStopped, stateOf } from "../state/operation-status.ts";
 import { definitionOf } from "../table.ts";
 import { compareStates } from "./compare-states.ts";
@@ -24,6 +25,8 @@ interface Stop {
   readonly sha: string;
   /** The operation was started by a command, possibly on a pull request. */
   readonly isTrial?: boolean;
+  /** The check run that shows the stop. */
+  readonly url?: string;
 }
 
 /**
@@ -40,7 +43,8 @@ export async function recordStops(context: SyncContext): Promise<number | undefi
 
   const failures = stops.filter(({ state, at }) => state === "failed" && at > failedAt);
   // Oldest first, because each call overwrites `failedAt`.
-  for (const failure of failures.sort((a, b) => a.at - b.at)) await recordFailure(failure, context);
+  for (const failure of failures.sort((a, b) => a.at - b.at))
+    await recordFailure(failure, reportFailure(failure, failures, context), context);
 
   const lastCancel = Math.max(0, ...stops.flatMap(({ state, at }) => (state === "cancelled" ? at : [])));
   if (lastCancel > cancelledAt) await updateLastApplied(context, (applied) => withCancel(applied, lastCancel));
@@ -71,13 +75,23 @@ async function listAllStops(context: SyncContext): Promise<readonly Stop[]> {
 
 /** Reads from a push's check runs when its sync has failed or was aborted. */
 export async function listStops(push: Push, context: SyncContext): Promise<readonly Stop[]> {
-  return (await listOutcomes(push, context)).flatMap(({ outcome: state, at }) =>
-    state === "failed" || state === "cancelled" ? { state, at, sha: push.sha } : [],
+  return (await listOutcomes(push, context)).flatMap(({ outcome: state, at, url }) =>
+    state === "failed" || state === "cancelled" ? { state, at, sha: push.sha, url } : [],
   );
 }
 
+/** Collects what the journal and the check runs know about a commit's failure. */
+function reportFailure({ sha }: Stop, failures: readonly Stop[], { journal }: SyncContext): FailureReport {
+  const url = failures.findLast((failure) => failure.sha === sha && failure.url)?.url;
+  if (journal?.revision !== sha || stateOf(journal) !== "failed") return { nodes: [], url };
+
+  // The journal has no reason, so it can only rule out the change of a revert.
+  const isChangeSuspected = isRevertRound(journal) ? false : undefined;
+  return { nodes: namesWithFault("failed", journal), isChangeSuspected, url };
+}
+
 /** Records a commit's unapplied changes as failed, so that they aren't retried automatically. */
-async function recordFailure({ at, sha, isTrial }: Stop, context: SyncContext): Promise<void> {
+async function recordFailure({ at, sha, isTrial }: Stop, report: FailureReport, context: SyncContext): Promise<void> {
   const { lock } = context;
   const head = await planSync(context);
   const failedPlan = sha === context.sha ? head : await tryPlanSync({ ...context, sha });
@@ -89,10 +103,10 @@ async function recordFailure({ at, sha, isTrial }: Stop, context: SyncContext): 
 
   const applied = recordFor((await lock.readMerges(context)).applied, hash);
   const nodes = compareFields(configs, hash);
-  const hasFailed = matchFailures(applied.failures, nodes);
+  const failureOf = matchFailures(applied.failures, nodes);
   // If the operation recorded its own failure, keep that record, which is more precise.
-  const isRecorded = nodes.some(({ fields }) => fields.filter(isChange).some(hasFailed));
-  const failures = withFailed(applied.failures, isRecorded ? [] : nodes, { wasInGit: !isTrial });
+  const isRecorded = nodes.some(({ fields }) => fields.filter(isChange).some(failureOf));
+  const failures = withFailed(applied.failures, isRecorded ? [] : nodes, { wasInGit: !isTrial, report });
   await lock.saveMerges({ applied: { ...applied, failures, failedAt: at, syncedCommit: undefined } }, context);
 }
 

@@ -41,7 +41,7 @@ export async function reportOnPush(
   // The list of awaited workers can only shrink, so the same length means that there is nothing new to record.
   if (staysOpen && offWorkers.length === awaitedWorkers.length) return;
 
-  await history.showOutcome(push, staysOpen ? "waiting" : outcome);
+  await history.showOutcome(push, staysOpen ? "waiting" : outcome, plan);
   if (storedPush === undefined) return;
 
   // `verifyMerge` rejects plans from before `refusedAt`, which may include this push's unsynced changes.

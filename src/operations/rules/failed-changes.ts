@@ -6,7 +6,7 @@
  */
 
 import { type ComparedField, isChange, isSchematic, type NodeFields, unset } from "../../diff/compare-fields.ts";
-import type { FailedChange } from "../state/merge-schema.ts";
+import type { FailedChange, FailureReport } from "../state/merge-schema.ts";
 
 /** The most records to keep for pull requests, which would accumulate if they are never merged. */
 export const maxTrials = 20;
@@ -26,12 +26,12 @@ const groups: readonly (readonly [FailedChange["part"], (field: ComparedField) =
 export function withFailed(
   failures: readonly FailedChange[],
   nodes: readonly NodeFields[],
-  { wasInGit }: Pick<FailedChange, "wasInGit">,
+  { wasInGit, report }: Pick<FailedChange, "wasInGit" | "report">,
 ): readonly FailedChange[] {
   const added = groups.flatMap(([part, isInGroup]) => {
     const inGroup = nodes.map(({ node, fields }) => ({ node, fields: fields.filter(isInGroup) }));
     const values = listValues(inGroup, "written");
-    return Object.keys(values).length === 0 ? [] : { part, values, wasInGit };
+    return Object.keys(values).length === 0 ? [] : { part, values, wasInGit, report };
   });
 
   const all = [...failures, ...added];
@@ -83,12 +83,59 @@ export function followGit(failures: readonly FailedChange[], nodes: readonly Nod
   });
 }
 
-/** Returns a function that checks whether a field's new value has failed. A failure on one node blocks all nodes. */
+/**
+ * Returns a function that finds the latest failure of a field's new value. A failure on one node blocks all nodes.
+ */
 export function matchFailures(failures: readonly FailedChange[], nodes: readonly NodeFields[]) {
-  const wanted = failures.filter((failure) => wantsFailedValues(failure, nodes));
-  const entries = wanted.flatMap(({ values }) => Object.values(values).flatMap(Object.entries));
-  const failed = new Set(entries.map(([id, value]) => `${id} ${value}`));
-  return ({ id, written }: ComparedField) => failed.has(`${id} ${written}`);
+  return indexFailures(failures.filter((failure) => wantsFailedValues(failure, nodes)));
+}
+
+function indexFailures(failures: readonly FailedChange[]) {
+  const entries = failures.flatMap((failure) =>
+    Object.values(failure.values)
+      .flatMap(Object.entries)
+      .map(([id, value]) => [`${id} ${value}`, failure] as const),
+  );
+  // A later entry replaces an earlier one.
+  const byValue = new Map(entries);
+  return ({ id, written }: ComparedField) => byValue.get(`${id} ${written}`);
+}
+
+/** The fields of one failed operation that a plan would set to the same values again. */
+export interface RetriedFailure {
+  readonly fields: readonly ComparedField[];
+  readonly report: FailureReport | undefined;
+}
+
+/**
+ * Lists the failures that a plan from the repository would retry.
+ * @param nodes the plan's nodes, with all their fields
+ * @param toSet the nodes that the plan changes, with only the fields that it sets
+ */
+export function findRetriedFailures(
+  failures: readonly FailedChange[],
+  nodes: readonly NodeFields[],
+  toSet = nodes,
+): readonly RetriedFailure[] {
+  return groupByOperation(toSet, matchFailures(failures, nodes));
+}
+
+/** Lists the failures of the versions in a command, which has none of the other fields that failed with them. */
+export function findFailedVersions(
+  failures: readonly FailedChange[],
+  versions: readonly NodeFields[],
+): readonly RetriedFailure[] {
+  return groupByOperation(versions, indexFailures(failures));
+}
+
+/** One operation can have several entries, such as for Talos and for the config. They have the same report. */
+function groupByOperation(
+  nodes: readonly NodeFields[],
+  failureOf: (field: ComparedField) => FailedChange | undefined,
+): readonly RetriedFailure[] {
+  const failed = nodes.flatMap(({ fields }) => fields.filter((field) => isChange(field) && failureOf(field)));
+  const byReport = Map.groupBy(failed, (field) => JSON.stringify(failureOf(field)?.report));
+  return [...byReport.values()].map((fields) => ({ fields, report: fields.map(failureOf)[0]?.report }));
 }
 
 /** Checks whether the nodes are still to get all their values of a failed change. True if it involves none of them. */

@@ -67,12 +67,12 @@ export function findConflicts(
   nodes: readonly NodeFields[],
   deliveries?: Deliveries,
 ): readonly Conflict[] {
-  const hasFailed = matchFailures(applied.failures, nodes);
+  const failureOf = matchFailures(applied.failures, nodes);
   return nodes.flatMap(({ node: { name, address }, fields }) =>
     fields.filter(isChange).flatMap((field) => {
       const trial = findTrial(applied.trials, address, field);
       const cause = findConflictCause(field, recordOf(field, applied.nodes[address]), trial);
-      if (cause === undefined && !hasFailed(field)) return [];
+      if (cause === undefined && failureOf(field) === undefined) return [];
 
       const differingValues = field.live.filter((value) => value !== field.wanted);
       const isSetAgain = deliveryOf(field, name, deliveries) === "arrived";

@@ -23,11 +23,26 @@ const valuesSchema = z.record(z.string(), z.record(z.string(), z.string()));
 /** The values that a command on an open pull request applied. `requester` is a GitHub login. */
 const trialSchema = storedObject({ pullRequest: z.int(), requester: z.string(), values: valuesSchema });
 
+/** How an operation has failed, for the plans that would apply its change again. See decision 24. */
+const failureReportSchema = storedObject({
+  /** The names of the nodes on which the change failed. Empty if they are unknown, or if no node was at fault. */
+  nodes: z.array(z.string()),
+  /** The change failed on one node, which was healthy again after its rollback. */
+  wasRolledBack: z.optional(z.boolean()),
+  /** Whether a revert in Git may help. See `isChangeSuspected`. Missing if that is unknown. */
+  isChangeSuspected: z.optional(z.boolean()),
+  /** The operation's reason, redacted. Missing if the operation couldn't record its own failure. */
+  reason: z.optional(z.string()),
+  /** The workflow run, or the sync's check. Missing for the CLI. */
+  url: z.optional(z.string()),
+});
+
 const failureSchema = storedObject({
   part: z.enum(["talos", "kubernetes", "config"]),
   values: valuesSchema,
   /** The change has been on the default branch. Otherwise, it is from a pull request that may be merged later. */
   wasInGit: z.optional(z.boolean()),
+  report: z.optional(failureReportSchema),
 });
 
 export const lastAppliedSchema = storedObject({
@@ -96,6 +111,7 @@ export const soakSchema = storedObject({
 
 export type FieldRecord = Stored<typeof fieldSchema>;
 export type FailedChange = Stored<typeof failureSchema>;
+export type FailureReport = Stored<typeof failureReportSchema>;
 export type Trial = Stored<typeof trialSchema>;
 export type LastApplied = Stored<typeof lastAppliedSchema>;
 export type MergedPull = Stored<typeof pullSchema>;

@@ -10,7 +10,7 @@ export function nameChanges(changes: Changes, plan: Redacting): string {
 }
 
 /** Formats a redacted list of the fields, without their nodes. */
-export function nameFields(changes: Changes, { redactor }: Redacting): string {
+export function nameFields(changes: readonly { readonly field: string }[], { redactor }: Redacting): string {
   const fields = [...new Set(changes.map(({ field }) => field))];
   const shown = fields.map((name) => shorten(redactor.liveText(name), 80).replaceAll("`", "'"));
   return shortList(shown, 3);

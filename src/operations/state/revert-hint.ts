@@ -8,6 +8,7 @@ import { revertHint } from "../../health/repair.ts";
 import { shortList } from "../../shared/plain-text.ts";
 import { parseBootedSystem } from "./booted-system.ts";
 import { hasActivated } from "./node-attempt.ts";
+import { isFinal, type Reason } from "./operation.ts";
 import {
   baselineOf,
   isRevertRound,
@@ -31,6 +32,15 @@ export function withRevertHint(
   if (record === undefined || !mayHaveCausedProblem(record)) return hint;
   if (hint === undefined) return advice;
   return hint.includes(revertHint) ? hint.replace(revertHint, advice) : `${hint} ${advice}`;
+}
+
+/**
+ * Checks whether a failed operation's change may be at fault. It isn't if a drain failed before the node's change.
+ * A failed revert doesn't count either, because reverting that would bring the faulty change back.
+ */
+export function isChangeSuspected(record: OperationRecord, reason: Reason | undefined): boolean {
+  const hasFailedWithChange = record.nodes.some((entry) => entry.fault !== "none" && hasActivated(entry));
+  return !isRevertRound(record) && (isFinal(reason) || hasFailedWithChange || mayHaveCausedProblem(record));
 }
 
 function mayHaveCausedProblem(record: OperationRecord): boolean {

@@ -3,6 +3,7 @@
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { Safe, SafeText } from "../../diff/redaction/redact-data.ts";
 import type { SafePlan } from "../../diff/redaction/redacted.ts";
+import type { GateFinding } from "../../health/gate.ts";
 import type { KeptSnapshot } from "../../operations/ports/snapshot-store.ts";
 import type { HistoryReport, PastOperation } from "../../operations/state/history.ts";
 import { bytesText, shortList } from "../../shared/plain-text.ts";
@@ -12,6 +13,7 @@ import { timeText } from "../describe-time.ts";
 import { describeTrial } from "../notice/describe-drift.ts";
 import { collectNotes } from "../plan/collect-notes.ts";
 import { awaitsActivation, isInvalid, isSettled, isStillInactive } from "../plan/plan-facts.ts";
+import { failedChangeLine } from "../render-failed-changes.ts";
 import type { Status } from "../status.ts";
 import { type Difference, groupDifferences } from "../sync-state.ts";
 import { codeSpan, escapeMarkdown, hintText } from "../text/escape-markdown.ts";
@@ -50,12 +52,18 @@ export interface GitComparison {
   readonly plan: SafePlan;
   readonly drift: Drift;
   readonly differences: readonly Difference[];
+  /** The findings about the differences that have failed before. */
+  readonly failedChanges?: readonly Safe<GateFinding>[];
 }
 
 /** Renders which nodes differ from Git. Node health is left to the node table, so that the two can't disagree. */
 export function composeGit(comparison: GitComparison, context: SectionContext): string {
   const branch = `the default branch at ${linkRevision(comparison.plan.revision, context)}`;
-  const lines = [...describeComparison(comparison, branch), ...describeActivation(comparison, context)];
+  const { failedChanges = [] } = comparison;
+  const failures = failedChanges.map((one) =>
+    statusLine("failed-before", failedChangeLine(one, aboutCluster(context.cluster))),
+  );
+  const lines = [...describeComparison(comparison, branch), ...failures, ...describeActivation(comparison, context)];
   const paragraphs = lines.map((line) => paragraph(line, "Git"));
   return packSection(paragraphs, "Compared", context);
 }

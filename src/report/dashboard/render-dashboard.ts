@@ -53,10 +53,17 @@ export function renderDashboard(
   return `${[composeVerdict(parts, cluster), ...parts, explainCommands(cluster, context)].join("\n\n")}\n`;
 }
 
-/** Renders the dashboard's first line: whether action is required, and the first reason. */
+/**
+ * Renders the dashboard's first line: whether action is required, and the first reason.
+ * That reason may ask for a sync, so the failed changes that a sync would retry follow it.
+ */
 function composeVerdict(parts: readonly string[], cluster: Cluster): string {
-  const verdict = judgeCluster(parts.flatMap(readStatusLines));
-  if (verdict.kind === "needs-you") return `✋ **Action required:** ${verdict.reason.text}`;
+  const lines = parts.flatMap(readStatusLines);
+  const verdict = judgeCluster(lines);
+  if (verdict.kind === "needs-you") {
+    const failures = lines.filter(({ status }) => status === "failed-before").map(({ text }) => `⚠️ ${text}`);
+    return [`✋ **Action required:** ${verdict.reason.text}`, ...failures].join("\n\n");
+  }
   if (verdict.kind === "unknown") return `⚪ **Status unknown:** ${verdict.reason.text}`;
 
   const reason = verdict.kind === "fine" ? "" : ` ${verdict.reason.text}`;

@@ -2,10 +2,12 @@
 
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import type { Availability } from "../../health/assess-availability.ts";
+import type { GateFinding } from "../../health/gate.ts";
 import type { Notice } from "../../operations/ports/notifier.ts";
 import { shortList } from "../../shared/plain-text.ts";
 import { aboutCluster, commandBlock, completeHint, type HintSubject, inComment } from "../complete-hint.ts";
 import { describeAvailability } from "../describe-availability.ts";
+import { renderFailedChanges } from "../render-failed-changes.ts";
 import { statuses } from "../status.ts";
 import { escapeMarkdown } from "../text/escape-markdown.ts";
 import { link, mention, type ReportContext } from "../text/markdown.ts";
@@ -18,13 +20,15 @@ export interface DriftReport {
   readonly people: readonly string[];
   /** The name of a push that is blocked or requires approval, which users were already notified about. */
   readonly stuckPush?: string;
+  /** The redacted findings about the failed changes that a sync would retry. */
+  readonly failedChanges?: readonly GateFinding[];
   /** The diff as Markdown. If undefined, the comment links to the run instead. */
   readonly diff?: string;
 }
 
 /** Renders the comment that reports drift. */
 export function renderDrift(
-  { nodes, abandoned = [], people, stuckPush, diff }: DriftReport,
+  { nodes, abandoned = [], people, stuckPush, failedChanges = [], diff }: DriftReport,
   context: HintSubject & ReportContext,
 ): string {
   const others = nodes.filter((name) => !abandoned.some((trial) => trial.nodes.includes(name)));
@@ -37,7 +41,8 @@ export function renderDrift(
   const details = diff
     ? `Lines with \`-\` are live, and lines with \`+\` are in Git.\n\n${diff}`
     : `See ${link("the workflow run's summary", context.runUrl)} for the diff.`;
-  return [`${mention(people)} **${titles.join(". ")}.**`.trim(), next, details].join("\n\n");
+  const title = `${mention(people)} **${titles.join(". ")}.**`.trim();
+  return [title, ...renderFailedChanges(failedChanges, context), next, details].join("\n\n");
 }
 
 /**

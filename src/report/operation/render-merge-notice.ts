@@ -3,13 +3,14 @@
 import type { Redactor } from "../../diff/redaction/create-redactor.ts";
 import type { Availability } from "../../health/assess-availability.ts";
 import { errorsOf, type GateFinding } from "../../health/gate.ts";
-import type { MergeNotice } from "../../operations/on-merge/merge-notice.ts";
+import { type MergeNotice, offersCommand } from "../../operations/on-merge/merge-notice.ts";
 import type { Notice } from "../../operations/ports/notifier.ts";
 import type { ConsentName } from "../../shared/consents.ts";
 import type { Problem } from "../../shared/errors.ts";
 import { shorten } from "../../shared/plain-text.ts";
 import { completeHint, inComment } from "../complete-hint.ts";
 import { describeAvailability, notObserved } from "../describe-availability.ts";
+import { isFailedChange } from "../render-failed-changes.ts";
 import { describeRisks } from "../render-findings.ts";
 import { shortenHint } from "../shorten-hint.ts";
 import { type Status, statuses, isActionRequired as statusRequiresAction } from "../status.ts";
@@ -92,7 +93,14 @@ export function buildMergeNotification(
   const { event, phrase } = statuses[statusOf(notice)];
   if (event === undefined || !noticeRequiresAction(notice)) return undefined;
 
-  const { message, hint = "", node } = findCause(notice, clusterState?.findings ?? [], context);
+  const findings = clusterState?.findings ?? [];
+  const { message, hint, node } = findCause(notice, findings, context);
+  const failed = offersCommand(notice) ? findings.filter(isFailedChange) : [];
+  const causes = [
+    ...failed.map(describeFailure).map((text) => redactor.text(text)),
+    `${shorten(redactor.text(message), 300)}.`,
+  ];
+  const nextSteps = [failed[0]?.hint, hint].filter(Boolean).join(" ");
   const availability = clusterState
     ? describeAvailability(clusterState.service, { requiresAction: true })
     : notObserved;
@@ -102,11 +110,16 @@ export function buildMergeNotification(
     topic: "operation",
     cluster,
     title: `sync ${phrase}${node === undefined ? "" : ` on ${redactor.text(node)}`} in cluster ${cluster}`,
-    text: `${shorten(redactor.text(message), 300)}.\n\n${availability}`,
-    hint: shortenHint(completeHint(redactor.text(hint), subject, inComment)),
+    text: [...causes, availability].join("\n\n"),
+    hint: shortenHint(completeHint(redactor.text(nextSteps), subject, inComment)),
     url: context.runUrl,
     threadUrl: repositoryUrl && pullRequest ? `${repositoryUrl}/issues/${pullRequest}` : undefined,
   };
+}
+
+/** Says what has failed, where and how, as plain text. The link comes last, so that no period ends up in it. */
+function describeFailure({ message, evidence, url }: GateFinding): string {
+  return `${[message, ...evidence].join(". ")}.${url === undefined ? "" : ` See ${url}`}`;
 }
 
 const abortedEarlier = "Automatic sync is suspended because an earlier operation was aborted";
@@ -117,11 +130,12 @@ function findCause(
   findings: readonly GateFinding[],
   { command, environment }: MergeNoticeContext,
 ): Problem & { readonly node?: string } {
-  const request = `Read the plan, then comment \`${command}\`.`;
+  const read = findings.some(isFailedChange) ? "To retry, read the plan" : "Read the plan";
+  const request = `${read}, then comment \`${command}\`.`;
   if (notice.kind === "waiting") return { message: notice.reason, hint: "The next scheduled run will check again." };
   if (notice.kind === "suspended") return { message: abortedEarlier, hint: request };
   if (notice.kind === "asked" || notice.kind === "outdated") {
-    return { message: notice.reason, hint: environment ? "Read the plan, then approve the workflow run." : request };
+    return { message: notice.reason, hint: environment ? `${read}, then approve the workflow run.` : request };
   }
 
   const problems = notice.kind === "not-active" ? notice.changes : errorsOf(findings);

@@ -4,6 +4,7 @@ import { commandBlock } from "../complete-hint.ts";
 import { describeTime } from "../describe-time.ts";
 import { composeDiffs } from "../plan/compose-diffs.ts";
 import { composeAlerts } from "../render-alerts.ts";
+import { renderFailedChanges } from "../render-failed-changes.ts";
 import { composeFindings, splitLead } from "../render-findings.ts";
 import { composeObjects } from "../render-objects.ts";
 import { bold, codeSpan, escapeMarkdown, hintText } from "../text/escape-markdown.ts";
@@ -47,8 +48,9 @@ function render(operation: OperationPlanView, context: ReportContext, limits: Si
   const revision = linkRevision(plan.revision, context);
   const scope = describeScope(operation);
   const lead = `Requested by ${bold(requester)} at ${revision}.${scope === undefined ? "" : ` Affects ${scope}.`}`;
-  const introduction = [lead, nextText(operation, context), planMarker, consequencesText(operation)].filter(Boolean);
   const findings = splitLead(operation.findings);
+  const offer = [...renderFailedChanges(findings.failed), nextText(operation, context)];
+  const introduction = [lead, ...offer, planMarker, consequencesText(operation)].filter(Boolean);
 
   const pieces = [
     paragraph(introduction.join("\n\n"), "the introduction"),

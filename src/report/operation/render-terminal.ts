@@ -46,6 +46,7 @@ export function renderTerminalOperation(operation: OperationPlanView, options: T
   const scope = (stages ?? nodes).length === 0 ? "" : `: ${describeScope(operation) ?? "nothing to do"}`;
   return joinSections([
     paint(`${logText(command)} on ${logText(plan.cluster)}${scope}`, "bold", options),
+    ...terminalFindings(findings.failed, options),
     ...terminalFindings(findings.lead, options),
     ...terminalAlerts(listAlerts(operation, logText), options),
     stages ? terminalStagePlan(stages, options) : orderTable(operation, options),

@@ -8,6 +8,7 @@ import type { ObjectChange } from "../../operations/state/object-change.ts";
 import type { ConsentName } from "../../shared/consents.ts";
 import { plural, shortList } from "../../shared/plain-text.ts";
 import { estimateText } from "../describe-time.ts";
+import { renderFailedChanges } from "../render-failed-changes.ts";
 import { composeFindings, describeRisks } from "../render-findings.ts";
 import { codeSpan, escapeMarkdown, hintText, htmlText } from "../text/escape-markdown.ts";
 import { bulletList, link, paragraph, type ReportContext } from "../text/markdown.ts";
@@ -43,6 +44,8 @@ export interface SyncForecast extends Pick<Cluster, "after" | "soakSeconds"> {
   readonly conflicts?: readonly GateFinding[];
   /** Findings about the data that drains would delete, and the pods that they would skip. */
   readonly losses?: readonly GateFinding[];
+  /** Findings about the changes that have failed before. */
+  readonly failedChanges?: readonly GateFinding[];
   /** All other errors and warnings of the sync. */
   readonly warnings?: readonly GateFinding[];
   /** Set if the merge starts an automatic sync that waits for something, so that the command's plan can differ. */
@@ -73,7 +76,7 @@ const behindText =
 export function composeForecast(forecast: Safe<SyncForecast>, state: BranchState): Piece {
   if (state.isBehind) return paragraph(behindText, "the forecast");
 
-  const { work, blockers, unknown, asksBecause } = forecast;
+  const { work, blockers, unknown, asksBecause, failedChanges = [] } = forecast;
   const obstacles = [
     ...reasonsText("⚠️", asksBecause ? [asksBecause] : []),
     ...reasonsText("⛔ **Blocked when this plan was made:**", blockers),
@@ -88,7 +91,7 @@ export function composeForecast(forecast: Safe<SyncForecast>, state: BranchState
     ...nextText(forecast),
   ];
   const risks = commandDiffers(forecast) ? [] : describeRisks(forecast.consents);
-  return paragraph([sentences.join(" "), ...risks].join("\n\n"), "the forecast");
+  return paragraph([...renderFailedChanges(failedChanges), sentences.join(" "), ...risks].join("\n\n"), "the forecast");
 }
 
 /** Renders the sync's warnings. If a command would act differently from a merge, its offer and its warnings follow. */

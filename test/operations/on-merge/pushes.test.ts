@@ -335,7 +335,7 @@ describe("what has failed or was aborted", () => {
     const before = reboots(scene);
     const merge = scene.push(upgrade);
     await scene.run();
-    expect([unrelated.outcome, merge, reboots(scene)]).toMatchObject(["succeeded", asked("didn't finish"), before]);
+    expect([unrelated.outcome, merge, reboots(scene)]).toMatchObject(["succeeded", asked("would retry"), before]);
   });
 
   it("starts again after a person's command has succeeded with it", async () => {

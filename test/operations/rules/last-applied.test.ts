@@ -58,12 +58,12 @@ describe("a failed change", () => {
       const kept = field({ id: "b", ...own });
       const failures = withFailed([], on("c-w1", field({ part: edited }), kept), { wasInGit: true });
       const next = on("c-w1", field({ part: edited, written: "30" }), kept);
-      expect(matchFailures(followGit(failures, next), next)(kept)).toBe(stays);
+      expect(matchFailures(followGit(failures, next), next)(kept) !== undefined).toBe(stays);
     },
   );
 
   it("waits on the other nodes too, even if its own can't be read", () => {
-    expect(matchFailures(failed, on("c-w2", field()))(field())).toBe(true);
+    expect(matchFailures(failed, on("c-w2", field()))(field())).toBe(failed[0]);
   });
 
   it("is forgotten only if the default branch has wanted it, and no longer does", () => {

@@ -1,6 +1,6 @@
 /**
- * Reports the changes that a command's author may not expect: those that overwrite a manual change, and those that
- * neither the command states nor its pull request makes.
+ * Reports the changes that a command's author may not expect: those that have failed before, those that overwrite a
+ * manual change, and those that neither the command states nor its pull request makes.
  */
 
 import type { Node } from "../../../desired/cluster/cluster.ts";
@@ -19,6 +19,7 @@ import {
   withUnrecorded,
 } from "../../rules/last-applied.ts";
 import { findTrial } from "../../rules/trials.ts";
+import type { LastApplied } from "../../state/merge-schema.ts";
 import { nameChanges } from "../../state/name-changes.ts";
 import {
   type Attribution,
@@ -29,6 +30,7 @@ import {
 import { type ExecutablePlan, type PlanInputs, replaceFindings } from "../planning/executable-plan.ts";
 import type { OperationPlan, OperationSpec, PreparePorts } from "../planning/operation-spec.ts";
 import { readKey } from "../read-key.ts";
+import { gateFailedChanges } from "./gate-failed-changes.ts";
 
 /** One field that the plan changes on one node, and what is known about its origin. */
 interface Change {
@@ -44,7 +46,8 @@ interface Change {
 }
 
 /**
- * Adds the findings `changed_by_hand` and `unexpected_change`, and the manual changes for the journal.
+ * Adds the findings `change_failed_before`, `changed_by_hand` and `unexpected_change`, and the manual changes for the
+ * journal.
  *
  * @throws UserError if the lock could be read, but the `LastApplied` record couldn't, unless the plan is for GitHub
  */
@@ -59,7 +62,8 @@ export async function withChangeGates(
   const planned = { ...draft, prepared: { ...draft.prepared, deliveries } };
 
   const context = { spec, configs, ports, signal: inputs.revision.context.signal };
-  const changes = await listChanges(planned, inputs, context);
+  const recorded = await readRecord(planned, inputs, context);
+  const changes = recorded ? await listChanges(planned, recorded, context) : [];
   const manualChanges = changes.flatMap(({ conflict }) => (conflict?.cause === "by_hand" ? conflict : []));
   const plan = { ...planned, prepared: { ...planned.prepared, manualChanges } };
 
@@ -68,6 +72,7 @@ export async function withChangeGates(
   const unaccepted = manual.filter((change) => !isAccepted(change));
   const unexpected = asksFirst(spec) ? [...listUnexpected(other), ...(await listUnstated(plan, context))] : [];
   return replaceFindings(plan, [
+    ...(recorded ? gateFailedChanges(plan, recorded.record.failures, recorded.hash) : []),
     ...describeManual(unaccepted, plan.prepared, spec),
     ...describeUnexpected(unexpected, plan.prepared),
     ...findings,
@@ -81,30 +86,49 @@ function asksFirst({ cluster, readPullRequest }: OperationSpec): boolean {
   return readPullRequest !== undefined && cluster.approvals.change === "none";
 }
 
-async function listChanges(
+/** The cluster's `LastApplied` record, and the function that its values were hashed with. */
+interface Recorded {
+  readonly record: LastApplied;
+  readonly hash: KeyedHash;
+}
+
+/** Returns undefined if the plan sets no values, or has nothing to compare them with. */
+async function readRecord(
   { intent, prepared, nodes }: ExecutablePlan,
   { lock }: PlanInputs,
-  context: PlanContext,
-): Promise<readonly Change[]> {
-  const { spec, configs, ports, signal } = context;
-  const { setsParts = [] } = intent.traits;
-  const changing = new Set(prepared.nodes.flatMap(({ node, unchanged }) => (unchanged ? [] : node.name)));
-  const changingConfigs = configs.filter(({ name }) => changing.has(name));
-  if (setsParts.length === 0 || changingConfigs.length === 0) return [];
+  { spec, configs, ports, signal }: PlanContext,
+): Promise<Recorded | undefined> {
+  if (!intent.traits.setsParts || prepared.nodes.every(({ unchanged }) => unchanged)) return undefined;
 
   const reading = lock.kind === "unreadable" ? undefined : ports.access.lock.readMerges({ signal });
   // A plan on GitHub can do without the record, because it compares the nodes with its pull request's base instead.
   const stored = (await (spec.readPullRequest ? reading?.catch(ignoreUserError) : reading))?.applied;
   // A resumed operation can detect a manual revert without a record, from its journal and `withUnrecorded`.
-  if (!stored && !spec.previous && !spec.readPullRequest) return [];
+  if (!stored && !spec.previous && !spec.readPullRequest) return undefined;
+  // A version from the command can only be compared with the failures.
+  if (configs.length === 0 && !stored?.failures.length) return undefined;
 
   // Without the cluster's key, no record matches. These hashes are never shown, so any key can compare with Git.
   const hash = openKeyedHash(configs) ?? (await readKey(nodes, ports.access.liveNodes, { signal })) ?? unkeyedHash;
+  return { record: recordFor(stored, hash), hash };
+}
+
+async function listChanges(
+  { intent, prepared }: ExecutablePlan,
+  { record: stored, hash }: Recorded,
+  context: PlanContext,
+): Promise<readonly Change[]> {
+  const { spec, configs } = context;
+  const { setsParts = [] } = intent.traits;
+  const changing = new Set(prepared.nodes.flatMap(({ node, unchanged }) => (unchanged ? [] : node.name)));
+  const changingConfigs = configs.filter(({ name }) => changing.has(name));
+  if (changingConfigs.length === 0) return [];
+
   const fields = compareFields(changingConfigs, hash).map(({ node, fields }) => ({
     node,
     fields: fields.filter((field) => isChange(field) && setsParts.includes(field.part)),
   }));
-  const record = spec.previous ? withUnrecorded(recordFor(stored, hash), fields) : recordFor(stored, hash);
+  const record = spec.previous ? withUnrecorded(stored, fields) : stored;
   const applied = withDeliveries(record, fields, prepared.deliveries);
   const attribute = await compareWithPullRequest(fields, hash, context);
 
