@@ -2,7 +2,10 @@
 
 import { describe, expect, it } from "vitest";
 import { describePlan } from "../../src/action/plan-phase/describe-plan.ts";
+import { compareStates } from "../../src/operations/on-merge/compare-states.ts";
 import type { OperationPlan } from "../../src/operations/operate.ts";
+import { describeFailedChanges } from "../../src/operations/rules/describe-failed-changes.ts";
+import { renderDrift } from "../../src/report/notice/describe-drift.ts";
 import { buildPlanView } from "../../src/report/operation/operation-plan.ts";
 import { renderTerminalOperation } from "../../src/report/operation/render-terminal.ts";
 import { renderComment } from "../../src/report/plan/render-comment.ts";
@@ -67,11 +70,22 @@ describe("the plan after a failure", () => {
     expect(renderTerminalOperation(view, { width: 200, color: false })).toMatch(/^.*\n\nwarning: An earlier rollout/);
 
     const forecast = plan.redactor.data({ ...describePlan(plan, { command: "sync" }), onMerge: "plan" as const });
-    expect(renderComment(plan.safe, { forecast }).join()).toMatch(/failed on m2.*Revert.*To apply this plan/s);
+    expect(renderComment(plan.safe, { forecast }).join()).toMatch(/failed on w1.*Revert.*To apply this plan/s);
     expect(forecast.warnings.map(({ code }) => code)).not.toContain("change_failed_before");
 
     scene.push({ talos: "v1.13.8" });
     expect(await hintsOf("sync")).toEqual([]);
+  });
+
+  it("has no text from a node in a drift report that anyone can read", async () => {
+    const scene = await failOn(({ world }) => breakRelease(world));
+    const plan = await scene.plan("sync");
+    const { failures } = compareStates(plan, scene.world.merges.applied);
+    const failedChanges = describeFailedChanges(failures, { redactor: plan.redactor, omitsNodeText: true });
+
+    const report = renderDrift({ nodes: ["m1"], people: [], failedChanges }, {});
+    expect(report).toMatch(/Talos v1.13.9 failed on w1.*Revert.*\/talos sync/s);
+    expect(report).not.toContain("DaemonSet");
   });
 
   it("doesn't recommend the revert if the node failed before its change", async () => {
