@@ -3,7 +3,7 @@
 import type { Redactor } from "../../diff/redaction/create-redactor.ts";
 import type { Availability } from "../../health/assess-availability.ts";
 import { errorsOf, type GateFinding } from "../../health/gate.ts";
-import { type MergeNotice, offersCommand } from "../../operations/on-merge/merge-notice.ts";
+import type { MergeNotice } from "../../operations/on-merge/merge-notice.ts";
 import type { Notice } from "../../operations/ports/notifier.ts";
 import type { ConsentName } from "../../shared/consents.ts";
 import type { Problem } from "../../shared/errors.ts";
@@ -95,7 +95,7 @@ export function buildMergeNotification(
 
   const findings = clusterState?.findings ?? [];
   const { message, hint, node } = findCause(notice, findings, context);
-  const failed = offersCommand(notice) ? findings.filter(isFailedChange) : [];
+  const failed = findings.filter(isFailedChange);
   const causes = [
     ...failed.map(describeFailure).map((text) => redactor.text(text)),
     `${shorten(redactor.text(message), 300)}.`,
