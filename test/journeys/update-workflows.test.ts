@@ -53,9 +53,10 @@ test("a much older workflow takes backups but changes no node, and setup updates
   const issue = openPull(day);
   expect(await day.trigger(pushEvent(from, { branch: "main", before }))).toEqual([
     "plan failed talos-chatops",
+    "close done",
     "diff done",
   ]);
-  expect(day.finished.at(-2)?.step?.summary).toContain("workflow_outdated");
+  expect(day.finished.at(-3)?.step?.summary).toContain("workflow_outdated");
   expect(await day.trigger(backup(day))).toEqual(["snapshot done talos-chatops"]);
 
   const callsBefore = calls(day);

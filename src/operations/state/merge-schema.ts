@@ -23,7 +23,7 @@ const valuesSchema = z.record(z.string(), z.record(z.string(), z.string()));
 /** The values that a command on an open pull request applied. `requester` is a GitHub login. */
 const trialSchema = storedObject({ pullRequest: z.int(), requester: z.string(), values: valuesSchema });
 
-/** How an operation has failed, for the plans that would apply its change again. See decision 24. */
+/** How an operation has failed, for the plans that would apply its change again. See decision 26. */
 const failureReportSchema = storedObject({
   /** The names of the nodes on which the change failed. Empty if they are unknown, or if no node was at fault. */
   nodes: z.array(z.string()),
