@@ -37,12 +37,24 @@ function isBytes(a) {
   return a instanceof Uint8Array || ArrayBuffer.isView(a) && a.constructor.name === "Uint8Array" && "BYTES_PER_ELEMENT" in a && a.BYTES_PER_ELEMENT === 1;
 }
 var atitle = (title) => title ? `"${title}" ` : "";
+var hasOwn = (o, k) => Object.prototype.hasOwnProperty.call(o, k);
 function anumber(n, title = "") {
   if (typeof n !== "number")
     throw new TypeError(atitle(title) + "expected number, got " + typeof n);
   if (!Number.isSafeInteger(n) || n < 0)
     throw new RangeError(atitle(title) + "expected integer >= 0, got " + n);
   return n;
+}
+function _checkOutputLength(length, title = "outputLen") {
+  anumber(length, title);
+  if (length >= 2 ** 29)
+    throw new RangeError(atitle(title) + "expected fewer than 2^29 bytes");
+  return length;
+}
+function abool(value, title = "") {
+  if (typeof value !== "boolean")
+    throw new TypeError(atitle(title) + "expected boolean, got type=" + typeof value);
+  return value;
 }
 function abytes(value, length, title = "") {
   if (isBytes(value) && (length === void 0 || value.length === length))
@@ -57,27 +69,33 @@ function abytes(value, length, title = "") {
     throw new TypeError(message);
   throw new RangeError(message);
 }
+function copyBytes(bytes) {
+  return Uint8Array.from(abytes(bytes));
+}
 function ahash(h) {
   if (typeof h !== "function" || typeof h.create !== "function")
     throw new TypeError("expected hash wrapped by utils.createHasher");
+  if (Object.prototype.hasOwnProperty.call(h, "tupleMode") && h.tupleMode)
+    throw new TypeError("expected a byte-stream hash");
   anumber(h.outputLen);
   anumber(h.blockLen);
   if (h.outputLen < 1 || h.blockLen < 1)
     throw new Error("hash blockLen / outputLen must be >= 1");
 }
 var aobject = (value, label2) => {
-  if (value === null || typeof value !== "object" || Array.isArray(value))
-    throw new TypeError((label2 === "object" ? "" : `"${label2}" `) + "expected object, got type=" + typeof value);
+  if (value === null || typeof value !== "object" || Array.isArray(value) || Object.prototype.toString.call(value) !== "[object Object]")
+    throw new TypeError(atitle(label2 === "object" ? "" : label2) + "expected object, got type=" + typeof value);
 };
 var aopts = (value, label2) => {
   aobject(value, label2);
-  const proto = Object.getPrototypeOf(value);
-  if (proto !== Object.prototype && proto !== null)
-    throw new TypeError(`"${label2}" expected plain object`);
-  if (Object.hasOwn(value, "__proto__"))
+  if (ArrayBuffer.isView(value))
+    throw new TypeError(`"${label2}" expected object, got ArrayBuffer view`);
+  if (hasOwn(value, "__proto__"))
     throw new TypeError(`"${label2}.__proto__" is not allowed`);
 };
 function aexists(instance, checkFinished = true) {
+  if (checkFinished !== true && checkFinished !== false)
+    throw new TypeError('"checkFinished" expected boolean, got type=' + typeof checkFinished);
   if (instance.destroyed)
     throw new Error("hash was destroyed");
   if (checkFinished && instance.finished)
@@ -90,8 +108,8 @@ function aoutput(out, instance) {
     throw new RangeError('"output" expected length >= ' + min);
   }
 }
-function u32(arr) {
-  return new Uint32Array(arr.buffer, arr.byteOffset, Math.floor(arr.byteLength / 4));
+function _i32(arr) {
+  return new Int32Array(arr.buffer, arr.byteOffset, Math.floor(arr.byteLength / 4));
 }
 function clean(...arrays) {
   for (let i = 0; i < arrays.length; i++) {
@@ -100,12 +118,6 @@ function clean(...arrays) {
 }
 function createView(arr) {
   return new DataView(arr.buffer, arr.byteOffset, arr.byteLength);
-}
-function rotr(word, shift) {
-  return word << 32 - shift | word >>> shift;
-}
-function rotl(word, shift) {
-  return word << shift | word >>> 32 - shift >>> 0;
 }
 var isLE = /* @__PURE__ */ (() => new Uint8Array(new Uint32Array([287454020]).buffer)[0] === 68)();
 function byteSwap(word) {
@@ -127,11 +139,16 @@ function bytesToHex(bytes) {
   abytes(bytes);
   if (hasHexBuiltin)
     return bytes.toHex();
+  const batch = [];
   let hex = "";
-  for (let i = 0; i < bytes.length; i++) {
-    hex += hexes[bytes[i]];
+  for (const byte of bytes) {
+    batch.push(hexes[byte]);
+    if (batch.length === 4096) {
+      hex += batch.join("");
+      batch.length = 0;
+    }
   }
-  return hex;
+  return hex + batch.join("");
 }
 function asciiToBase16(ch) {
   return ch >= 48 && ch <= 57 ? ch - 48 : ch >= 65 && ch <= 70 ? ch - (65 - 10) : ch >= 97 && ch <= 102 ? ch - (97 - 10) : void 0;
@@ -194,25 +211,89 @@ function concatBytes(...arrays) {
   }
   return res;
 }
-function checkOpts(defaults, opts2, title = "opts") {
+function checkOpts(defaults, opts2, title = "opts", keys = []) {
   aopts(defaults, "defaults");
   if (opts2 !== void 0)
     aopts(opts2, title);
   const merged = Object.assign(/* @__PURE__ */ Object.create(null), defaults, opts2);
+  if (opts2 === void 0)
+    return merged;
+  const proto = Object.getPrototypeOf(opts2);
+  if ((proto === Object.prototype || proto === null) && Object.getOwnPropertyNames(opts2).length === Object.keys(opts2).length)
+    return merged;
+  for (const k of keys.concat(Object.keys(defaults))) {
+    if (hasOwn(opts2, k)) {
+      if (!Object.prototype.propertyIsEnumerable.call(opts2, k))
+        merged[k] = opts2[k];
+    } else if (k in opts2) {
+      for (let p = proto; p !== null; p = Object.getPrototypeOf(p)) {
+        if (!hasOwn(p, k))
+          continue;
+        if (p === Object.prototype)
+          break;
+        throw new TypeError(`"${k}" option must be an own property`);
+      }
+    }
+  }
   return merged;
 }
-function createHasher(hashCons, info = {}) {
-  if (typeof hashCons !== "function")
-    throw new TypeError('"hashCons" expected function, got type=' + typeof hashCons);
-  info = checkOpts({}, info, "info");
-  const hashC = (msg, opts2) => hashCons(opts2).update(msg).digest();
+function _hashOnce(hash, message) {
+  try {
+    _checkOutputLength(hash.outputLen);
+    return hash.update(message).digest();
+  } catch (error) {
+    hash.destroy();
+    throw error;
+  }
+}
+function _digestOutput(hash) {
+  let out;
+  try {
+    out = new Uint8Array(_checkOutputLength(hash.outputLen));
+    hash.digestInto(out);
+    return out;
+  } catch (error) {
+    if (out)
+      clean(out);
+    hash.destroy();
+    throw error;
+  }
+}
+function _wrapShortHash(stateful, maxLen, direct, onlyDefaultOpts = false) {
+  const U8_PROTOTYPE = Uint8Array.prototype;
+  const GET_PROTOTYPE = Object.getPrototypeOf;
+  const IS_VIEW = ArrayBuffer.isView;
+  const HAS_OWN = Object.prototype.hasOwnProperty;
+  const GET_TAG = Object.getOwnPropertyDescriptor(GET_PROTOTYPE(U8_PROTOTYPE), Symbol.toStringTag).get;
+  const oneShot = (msg, opts2) => (
+    // These intrinsic checks cannot invoke input-controlled code: Proxies fail isView before
+    // getPrototypeOf, while subclasses, Buffer, cross-realm views, and forged metadata stay on the
+    // stateful path. Passing all checks guarantees a plain Uint8Array, so abytes(msg) is skipped.
+    onlyDefaultOpts && opts2 !== void 0 || !IS_VIEW(msg) || GET_PROTOTYPE(msg) !== U8_PROTOTYPE || GET_TAG.call(msg) !== "Uint8Array" || HAS_OWN.call(msg, "length") || HAS_OWN.call(msg, "buffer") || HAS_OWN.call(msg, "byteOffset") || HAS_OWN.call(msg, "byteLength") || msg.length > maxLen ? stateful(msg, opts2) : direct(msg, msg.length)
+  );
+  return Object.freeze(Object.assign(oneShot, stateful));
+}
+function _initHasher(hashC, hashCons, info) {
   const tmp = hashCons(void 0);
   hashC.outputLen = tmp.outputLen;
   hashC.blockLen = tmp.blockLen;
   hashC.canXOF = tmp.canXOF;
   hashC.create = (opts2) => hashCons(opts2);
-  Object.assign(hashC, info);
+  if (info)
+    Object.assign(hashC, info);
   return Object.freeze(hashC);
+}
+function _createHasher(hashCons, info) {
+  const hashC = (msg, opts2) => {
+    const h = hashCons(opts2);
+    try {
+      return h.update(msg).digest();
+    } catch (error) {
+      h.destroy();
+      throw error;
+    }
+  };
+  return _initHasher(hashC, hashCons, info);
 }
 function randomBytes(bytesLength = 32) {
   anumber(bytesLength, "bytesLength");
@@ -248,15 +329,35 @@ var _HMAC = class {
     this.outputLen = this.iHash.outputLen;
     const blockLen = this.blockLen;
     const pad = new Uint8Array(blockLen);
-    pad.set(key.length > blockLen ? hash.create().update(key).digest() : key);
-    for (let i = 0; i < pad.length; i++)
-      pad[i] ^= 54;
-    this.iHash.update(pad);
-    this.oHash = hash.create();
-    for (let i = 0; i < pad.length; i++)
-      pad[i] ^= 54 ^ 92;
-    this.oHash.update(pad);
-    clean(pad);
+    let hashedKey;
+    let oHash;
+    try {
+      if (key.length > blockLen) {
+        const keyHash = hash.create();
+        try {
+          hashedKey = new Uint8Array(_checkOutputLength(keyHash.outputLen));
+          keyHash.update(key).digestInto(hashedKey);
+        } finally {
+          keyHash.destroy();
+        }
+      }
+      pad.set(hashedKey ?? key);
+      for (let i = 0; i < pad.length; i++)
+        pad[i] ^= 54;
+      this.iHash.update(pad);
+      this.oHash = oHash = hash.create();
+      for (let i = 0; i < pad.length; i++)
+        pad[i] ^= 54 ^ 92;
+      oHash.update(pad);
+    } catch (error) {
+      this.iHash.destroy();
+      oHash?.destroy();
+      throw error;
+    } finally {
+      clean(pad);
+      if (hashedKey)
+        clean(hashedKey);
+    }
   }
   update(buf) {
     aexists(this);
@@ -274,11 +375,11 @@ var _HMAC = class {
     this.destroy();
   }
   digest() {
-    const out = new Uint8Array(this.oHash.outputLen);
-    this.digestInto(out);
-    return out;
+    aexists(this);
+    return _digestOutput(this);
   }
   _cloneInto(to) {
+    const existing = to;
     to ||= Object.create(Object.getPrototypeOf(this), {});
     const { oHash, iHash, finished, destroyed, blockLen, outputLen, canXOF } = this;
     to = to;
@@ -287,8 +388,8 @@ var _HMAC = class {
     to.blockLen = blockLen;
     to.outputLen = outputLen;
     to.canXOF = canXOF;
-    to.oHash = oHash._cloneInto(to.oHash);
-    to.iHash = iHash._cloneInto(to.iHash);
+    to.oHash = oHash._cloneInto(existing?.oHash);
+    to.iHash = iHash._cloneInto(existing?.iHash);
     return to;
   }
   clone() {
@@ -301,7 +402,7 @@ var _HMAC = class {
   }
 };
 var hmac = /* @__PURE__ */ (() => {
-  const hmac_ = ((hash, key, message) => new _HMAC(hash, key).update(message).digest());
+  const hmac_ = ((hash, key, message) => _hashOnce(new _HMAC(hash, key), message));
   hmac_.create = (hash, key) => new _HMAC(hash, key);
   return hmac_;
 })();
@@ -367,6 +468,7 @@ function expand(hash, prk, info, length = 32, _recycled) {
 }
 var hkdf = (hash, ikm, salt, info, length) => {
   ahash(hash);
+  anumber(length, "length");
   if (salt === void 0)
     salt = new Uint8Array(hash.outputLen);
   const HMAC = hmac.create(hash, salt).update(ikm);
@@ -384,12 +486,6 @@ function setU64FromNum(view, byteOffset, n, isLE4) {
 }
 
 // node_modules/@noble/hashes/_md.js
-function Chi(a, b, c) {
-  return a & b ^ ~a & c;
-}
-function Maj(a, b, c) {
-  return a & b ^ a & c ^ b & c;
-}
 var HashMD = class {
   blockLen;
   outputLen;
@@ -404,6 +500,10 @@ var HashMD = class {
   pos = 0;
   destroyed = false;
   constructor(blockLen, outputLen, padOffset, isLE4) {
+    anumber(blockLen, "blockLen");
+    anumber(outputLen, "outputLen");
+    anumber(padOffset, "padOffset");
+    abool(isLE4, "isLE");
     this.blockLen = blockLen;
     this.outputLen = outputLen;
     this.padOffset = padOffset;
@@ -420,6 +520,14 @@ var HashMD = class {
     for (let pos = 0; pos < len; ) {
       const take = Math.min(blockLen - this.pos, len - pos);
       if (take === blockLen) {
+        if (len - pos < 2 * blockLen && data.byteLength - pos >= blockLen) {
+          buffer.set(len === blockLen ? data : data.subarray(pos, pos + blockLen));
+          this.process(view, 0);
+          buffer.fill(0);
+          pos += blockLen;
+          processed = true;
+          continue;
+        }
         const dataView = createView(data);
         for (; blockLen <= len - pos; pos += blockLen)
           this.process(dataView, pos);
@@ -455,14 +563,25 @@ var HashMD = class {
     setU64FromNum(view, blockLen - 8, this.length * 8, isLE4);
     this.process(view, 0);
     this.roundClean();
-    const oview = out === buffer ? view : createView(out);
     const len = this.outputLen;
     const outLen = len / 4;
     const state = this.get();
     if (len % 4 || outLen > state.length)
       throw new Error("invalid outputLen");
-    for (let i = 0; i < outLen; i++)
-      oview.setUint32(4 * i, state[i], isLE4);
+    for (let i = 0, p = 0; i < outLen; i++, p += 4) {
+      const w = state[i];
+      if (isLE4) {
+        out[p] = w;
+        out[p + 1] = w >>> 8;
+        out[p + 2] = w >>> 16;
+        out[p + 3] = w >>> 24;
+      } else {
+        out[p] = w >>> 24;
+        out[p + 1] = w >>> 16;
+        out[p + 2] = w >>> 8;
+        out[p + 3] = w;
+      }
+    }
   }
   digest() {
     const { buffer, outputLen } = this;
@@ -485,170 +604,173 @@ var HashMD = class {
     return this._cloneInto();
   }
 };
-var SHA256_IV = /* @__PURE__ */ Uint32Array.from([
-  1779033703,
-  3144134277,
-  1013904242,
-  2773480762,
-  1359893119,
-  2600822924,
-  528734635,
-  1541459225
-]);
+function _primeRoots(out, fn, check) {
+  let h = 0;
+  for (let p = 2, i = 0; i < out.length; p++) {
+    let d = 2;
+    while (p % d)
+      d++;
+    if (d === p) {
+      const w = fn(p) % 1 * 2 ** 32 | 0;
+      out[i++] = w;
+      h = (h << 5) - h + w | 0;
+    }
+  }
+  if (h !== check)
+    throw new Error("invalid SHA2 constants");
+  return out;
+}
+var SHA256_IV = /* @__PURE__ */ _primeRoots(
+  /* @__PURE__ */ new Uint32Array(8),
+  Math.sqrt,
+  -1516613119
+);
 
 // node_modules/@noble/hashes/sha2.js
-var SHA256_K = /* @__PURE__ */ Uint32Array.from([
-  1116352408,
-  1899447441,
-  3049323471,
-  3921009573,
-  961987163,
-  1508970993,
-  2453635748,
-  2870763221,
-  3624381080,
-  310598401,
-  607225278,
-  1426881987,
-  1925078388,
-  2162078206,
-  2614888103,
-  3248222580,
-  3835390401,
-  4022224774,
-  264347078,
-  604807628,
-  770255983,
-  1249150122,
-  1555081692,
-  1996064986,
-  2554220882,
-  2821834349,
-  2952996808,
-  3210313671,
-  3336571891,
-  3584528711,
-  113926993,
-  338241895,
-  666307205,
-  773529912,
-  1294757372,
-  1396182291,
-  1695183700,
-  1986661051,
-  2177026350,
-  2456956037,
-  2730485921,
-  2820302411,
-  3259730800,
-  3345764771,
-  3516065817,
-  3600352804,
-  4094571909,
-  275423344,
-  430227734,
-  506948616,
-  659060556,
-  883997877,
-  958139571,
-  1322822218,
-  1537002063,
-  1747873779,
-  1955562222,
-  2024104815,
-  2227730452,
-  2361852424,
-  2428436474,
-  2756734187,
-  3204031479,
-  3329325298
-]);
-var SHA256_W = /* @__PURE__ */ new Uint32Array(64);
+var SHA256_K = /* @__PURE__ */ _primeRoots(
+  /* @__PURE__ */ new Int32Array(64),
+  Math.cbrt,
+  -366505483
+);
+var SHA256_W = /* @__PURE__ */ new Int32Array(/* @__PURE__ */ new ArrayBuffer(64));
+var sha256OneShotBusy = false;
+function setBig32(out, pos, word) {
+  out[pos] = word >>> 24;
+  out[pos + 1] = word >>> 16;
+  out[pos + 2] = word >>> 8;
+  out[pos + 3] = word;
+}
+var SHA256_S = /* @__PURE__ */ new Int32Array(8);
+function sha256Compress(S, W) {
+  let A = S[0], B = S[1], C = S[2], D = S[3], E = S[4], F2 = S[5], G = S[6], H = S[7];
+  let T1 = 0, T2 = 0;
+  for (let i = 0; i < 64; i += 2) {
+    const j = i & 15;
+    let w0 = W[j];
+    if (i >= 16) {
+      const W15 = W[j + 1 & 15], W2 = W[j + 14 & 15];
+      w0 = (w0 + ((W15 >>> 7 | W15 << 25) ^ (W15 >>> 18 | W15 << 14) ^ W15 >>> 3) | 0) + (W[j + 9 & 15] + ((W2 >>> 17 | W2 << 15) ^ (W2 >>> 19 | W2 << 13) ^ W2 >>> 10) | 0) | 0;
+      W[j] = w0;
+    }
+    T1 = ((H + SHA256_K[i] | 0) + w0 | 0) + (G ^ E & (F2 ^ G)) | 0;
+    T1 = T1 + ((E >>> 6 | E << 26) ^ (E >>> 11 | E << 21) ^ (E >>> 25 | E << 7)) | 0;
+    T2 = ((A >>> 2 | A << 30) ^ (A >>> 13 | A << 19) ^ (A >>> 22 | A << 10)) + (A & B ^ C & (A ^ B)) | 0;
+    H = G;
+    G = F2;
+    F2 = E;
+    E = D + T1 | 0;
+    D = C;
+    C = B;
+    B = A;
+    A = T1 + T2 | 0;
+    const j1 = i + 1 & 15;
+    let w1 = W[j1];
+    if (i >= 16) {
+      const W15 = W[j1 + 1 & 15], W2 = W[j1 + 14 & 15];
+      w1 = (w1 + ((W15 >>> 7 | W15 << 25) ^ (W15 >>> 18 | W15 << 14) ^ W15 >>> 3) | 0) + (W[j1 + 9 & 15] + ((W2 >>> 17 | W2 << 15) ^ (W2 >>> 19 | W2 << 13) ^ W2 >>> 10) | 0) | 0;
+      W[j1] = w1;
+    }
+    T1 = ((H + SHA256_K[i + 1] | 0) + w1 | 0) + (G ^ E & (F2 ^ G)) | 0;
+    T1 = T1 + ((E >>> 6 | E << 26) ^ (E >>> 11 | E << 21) ^ (E >>> 25 | E << 7)) | 0;
+    T2 = ((A >>> 2 | A << 30) ^ (A >>> 13 | A << 19) ^ (A >>> 22 | A << 10)) + (A & B ^ C & (A ^ B)) | 0;
+    H = G;
+    G = F2;
+    F2 = E;
+    E = D + T1 | 0;
+    D = C;
+    C = B;
+    B = A;
+    A = T1 + T2 | 0;
+  }
+  S[0] = A + S[0] | 0;
+  S[1] = B + S[1] | 0;
+  S[2] = C + S[2] | 0;
+  S[3] = D + S[3] | 0;
+  S[4] = E + S[4] | 0;
+  S[5] = F2 + S[5] | 0;
+  S[6] = G + S[6] | 0;
+  S[7] = H + S[7] | 0;
+}
+function sha256OneShotCore(input, len, IV, outputLen, W, S) {
+  S.set(IV);
+  for (let start = 0; ; start += 64) {
+    const blockLen = Math.min(64, Math.max(0, len - start));
+    let pos = 0;
+    for (; pos + 4 <= blockLen; pos += 4) {
+      const offset = start + pos;
+      W[pos >>> 2] = input[offset] << 24 | input[offset + 1] << 16 | input[offset + 2] << 8 | input[offset + 3];
+    }
+    for (let i = pos >>> 2; i < 16; i++)
+      W[i] = 0;
+    let word = 0;
+    let shift = 24;
+    for (; pos < blockLen; pos++, shift -= 8)
+      word |= input[start + pos] << shift;
+    if (len >= start && blockLen < 64)
+      W[pos >>> 2] = word | 128 << shift;
+    const last = len - start < 56;
+    if (last)
+      W[15] = len * 8;
+    sha256Compress(S, W);
+    if (last)
+      break;
+  }
+  const out = new Uint8Array(outputLen);
+  for (let pos = 0; pos < outputLen; pos += 4)
+    setBig32(out, pos, S[pos >>> 2]);
+  return out;
+}
+function sha256HashOneShot(input, len, IV, outputLen) {
+  const shared = !sha256OneShotBusy;
+  const W = shared ? SHA256_W : new Int32Array(16);
+  const S = shared ? SHA256_S : new Int32Array(8);
+  if (shared)
+    sha256OneShotBusy = true;
+  try {
+    return sha256OneShotCore(input, len, IV, outputLen, W, S);
+  } finally {
+    for (let i = 0; i < 16; i++)
+      W[i] = 0;
+    for (let i = 0; i < 8; i++)
+      S[i] = 0;
+    if (shared)
+      sha256OneShotBusy = false;
+  }
+}
+function sha256Wrap(stateful, IV) {
+  const outputLen = stateful.outputLen;
+  return _wrapShortHash(stateful, 119, (input, len) => sha256HashOneShot(input, len, IV, outputLen));
+}
 var SHA2_32B = class extends HashMD {
-  // We cannot use array here since array allows indexing by variable
-  // which means optimizer/compiler cannot use registers.
-  // Numeric initializers matter: starting the fields as `undefined` changes
-  // V8's field representation and makes sha256 3x slower (measured).
-  A = 0;
-  B = 0;
-  C = 0;
-  D = 0;
-  E = 0;
-  F = 0;
-  G = 0;
-  H = 0;
+  // Chaining value in one Int32Array(8), updated in place by the shared sha256Compress().
+  S;
   constructor(outputLen, IV) {
     super(64, outputLen, 8, false);
-    this.A = IV[0] | 0;
-    this.B = IV[1] | 0;
-    this.C = IV[2] | 0;
-    this.D = IV[3] | 0;
-    this.E = IV[4] | 0;
-    this.F = IV[5] | 0;
-    this.G = IV[6] | 0;
-    this.H = IV[7] | 0;
+    const S = new Int32Array(8);
+    S.set(IV);
+    this.S = S;
   }
   get() {
-    const { A, B, C, D, E, F: F2, G, H } = this;
-    return [A, B, C, D, E, F2, G, H];
-  }
-  // prettier-ignore
-  set(A, B, C, D, E, F2, G, H) {
-    this.A = A | 0;
-    this.B = B | 0;
-    this.C = C | 0;
-    this.D = D | 0;
-    this.E = E | 0;
-    this.F = F2 | 0;
-    this.G = G | 0;
-    this.H = H | 0;
+    return this.S;
   }
   _cloneInto(to) {
-    (to ||= new this.constructor()).set(...this.get());
+    (to ||= new this.constructor()).S.set(this.S);
     return this._cloneIntoMeta(to);
   }
   process(view, offset) {
     for (let i = 0; i < 16; i++, offset += 4)
-      SHA256_W[i] = view.getUint32(offset, false);
-    for (let i = 16; i < 64; i++) {
-      const W15 = SHA256_W[i - 15];
-      const W2 = SHA256_W[i - 2];
-      const s0 = rotr(W15, 7) ^ rotr(W15, 18) ^ W15 >>> 3;
-      const s1 = rotr(W2, 17) ^ rotr(W2, 19) ^ W2 >>> 10;
-      SHA256_W[i] = s1 + SHA256_W[i - 7] + s0 + SHA256_W[i - 16] | 0;
-    }
-    let { A, B, C, D, E, F: F2, G, H } = this;
-    for (let i = 0; i < 64; i++) {
-      const sigma1 = rotr(E, 6) ^ rotr(E, 11) ^ rotr(E, 25);
-      const T1 = H + sigma1 + Chi(E, F2, G) + SHA256_K[i] + SHA256_W[i] | 0;
-      const sigma0 = rotr(A, 2) ^ rotr(A, 13) ^ rotr(A, 22);
-      const T2 = sigma0 + Maj(A, B, C) | 0;
-      H = G;
-      G = F2;
-      F2 = E;
-      E = D + T1 | 0;
-      D = C;
-      C = B;
-      B = A;
-      A = T1 + T2 | 0;
-    }
-    A = A + this.A | 0;
-    B = B + this.B | 0;
-    C = C + this.C | 0;
-    D = D + this.D | 0;
-    E = E + this.E | 0;
-    F2 = F2 + this.F | 0;
-    G = G + this.G | 0;
-    H = H + this.H | 0;
-    this.set(A, B, C, D, E, F2, G, H);
+      SHA256_W[i] = view.getInt32(offset, false);
+    sha256Compress(this.S, SHA256_W);
   }
   roundClean() {
-    clean(SHA256_W);
+    for (let i = 0; i < 16; i++)
+      SHA256_W[i] = 0;
   }
   destroy() {
     this.destroyed = true;
-    this.set(0, 0, 0, 0, 0, 0, 0, 0);
-    clean(this.buffer);
+    this.buffer.fill(0);
+    for (let i = 0; i < 8; i++)
+      this.S[i] = 0;
   }
 };
 var _SHA256 = class extends SHA2_32B {
@@ -656,9 +778,9 @@ var _SHA256 = class extends SHA2_32B {
     super(32, SHA256_IV);
   }
 };
-var sha256 = /* @__PURE__ */ createHasher(
-  () => new _SHA256(),
-  /* @__PURE__ */ oidNist(1)
+var sha256 = /* @__PURE__ */ sha256Wrap(
+  /* @__PURE__ */ _createHasher(() => new _SHA256(), /* @__PURE__ */ oidNist(1)),
+  SHA256_IV
 );
 
 // node_modules/@scure/base/index.js
@@ -707,6 +829,10 @@ function chain(...args) {
   const encode2 = args.map((x) => x.encode).reduceRight(wrap, id);
   const decode2 = args.map((x) => x.decode).reduce(wrap, id);
   return { encode: encode2, decode: decode2 };
+}
+function bytesChain(...args) {
+  const res = chain(...args);
+  return res;
 }
 var powers = /* @__PURE__ */ (() => {
   let res = [];
@@ -885,7 +1011,7 @@ var decodeBase64Builtin = (s, isUrl) => {
     throw new Error("invalid base64");
   return Uint8Array.fromBase64(s, { alphabet: alphabet2, lastChunkHandling: "strict" });
 };
-var base64Fallback = /* @__PURE__ */ freeze(() => chain(radix2(6), alphabet("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/"), padding(6)));
+var base64Fallback = /* @__PURE__ */ freeze(() => bytesChain(radix2(6), alphabet("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/"), padding(6)));
 var base64 = /* @__PURE__ */ freeze(() => hasBase64Builtin ? {
   encode(b) {
     abytes2(b);
@@ -895,7 +1021,7 @@ var base64 = /* @__PURE__ */ freeze(() => hasBase64Builtin ? {
     return decodeBase64Builtin(s, false);
   }
 } : base64Fallback);
-var base64nopad = /* @__PURE__ */ freeze(() => chain(radix2(6), alphabet("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/")));
+var base64nopad = /* @__PURE__ */ freeze(() => bytesChain(radix2(6), alphabet("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/")));
 var BECH_ALPHABET = /* @__PURE__ */ alphabet("qpzry9x8gf2tvdw0s3jn54khce6mua7l");
 var BECH_UPPERCASE_PRINTABLE = /^[\x21-\x60\x7b-\x7e]+$/;
 function assertBech32Printable(label2, value) {
@@ -1052,162 +1178,252 @@ function genBech32(encoding) {
 }
 var bech32 = /* @__PURE__ */ freeze(() => genBech32("bech32"));
 
-// node_modules/@noble/hashes/pbkdf2.js
-function pbkdf2Init(hash, _password, _salt, _opts) {
-  ahash(hash);
-  const opts2 = checkOpts({ dkLen: 32, asyncTick: 10 }, _opts);
-  const { c, dkLen, asyncTick } = opts2;
-  anumber(c, "c");
-  anumber(dkLen, "dkLen");
-  anumber(asyncTick, "asyncTick");
-  if (c < 1)
-    throw new Error('"c" (iterations) must be >= 1');
-  if (dkLen < 1)
-    throw new Error('"dkLen" must be >= 1');
-  if (dkLen > (2 ** 32 - 1) * hash.outputLen)
-    throw new Error("derived key too long");
-  const p = kdfInputToBytes(_password, "password");
+// node_modules/@noble/hashes/scrypt.js
+var swapWordsIfBE = swap32IfBE;
+var scryptSha256 = /* @__PURE__ */ _createHasher(() => new _SHA256());
+function scryptPbkdf2(password, salt, dkLen, out) {
+  const p = kdfInputToBytes(password, "password");
   try {
-    const s = kdfInputToBytes(_salt, "salt");
+    const s = kdfInputToBytes(salt, "salt");
     try {
-      const DK = new Uint8Array(dkLen);
-      const { iHash, oHash, outputLen } = hmac.create(hash, p);
+      const DK = out ?? new Uint8Array(dkLen);
+      const { iHash, oHash, outputLen } = hmac.create(scryptSha256, p);
       const u = new Uint8Array(outputLen);
-      const eng = pbkdf2Engine(iHash, oHash, s, u);
-      return { c, dkLen, asyncTick, DK, outputLen, eng };
-    } finally {
-      if (typeof _salt === "string")
-        clean(s);
-    }
-  } finally {
-    if (typeof _password === "string")
-      clean(p);
-  }
-}
-function pbkdf2Engine(iHash, oHash, salt, u) {
-  const counter = new Uint8Array(4);
-  const view = createView(counter);
-  const salted = iHash._cloneInto().update(salt);
-  const work = oHash._cloneInto();
-  const iClone = iHash._cloneInto;
-  const oClone = oHash._cloneInto;
-  return {
-    u1: (ti, Ti) => {
-      view.setInt32(0, ti, false);
-      salted._cloneInto(work).update(counter).digestInto(u);
-      oHash._cloneInto(work).update(u).digestInto(u);
-      Ti.set(u.subarray(0, Ti.length));
-    },
-    // Whole `F` inner loop for the sync variant: one optimized function owns the hot loop.
-    rounds: (c, Ti) => {
-      for (let ui = 1; ui < c; ui++) {
-        iClone.call(iHash, work).update(u).digestInto(u);
-        oClone.call(oHash, work).update(u).digestInto(u);
-        for (let i = 0; i < Ti.length; i++)
-          Ti[i] ^= u[i];
+      const counter = new Uint8Array(4);
+      const view = createView(counter);
+      const salted = iHash._cloneInto().update(s);
+      const work = oHash._cloneInto();
+      void iHash._cloneInto;
+      void oHash._cloneInto;
+      for (let ti = 1, pos = 0; pos < dkLen; ti++, pos += outputLen) {
+        const Ti = DK.subarray(pos, pos + outputLen);
+        view.setInt32(0, ti, false);
+        salted._cloneInto(work).update(counter).digestInto(u);
+        oHash._cloneInto(work).update(u).digestInto(u);
+        Ti.set(u.subarray(0, Ti.length));
       }
-    },
-    output: (DK) => {
       iHash.destroy();
       oHash.destroy();
       salted.destroy();
       work.destroy();
       clean(u);
       return DK;
+    } finally {
+      if (typeof salt === "string")
+        clean(s);
     }
-  };
-}
-function pbkdf2(hash, password, salt, opts2) {
-  const { c, dkLen, DK, outputLen, eng } = pbkdf2Init(hash, password, salt, opts2);
-  for (let ti = 1, pos = 0; pos < dkLen; ti++, pos += outputLen) {
-    const Ti = DK.subarray(pos, pos + outputLen);
-    eng.u1(ti, Ti);
-    eng.rounds(c, Ti);
+  } finally {
+    if (typeof password === "string")
+      clean(p);
   }
-  return eng.output(DK);
 }
-
-// node_modules/@noble/hashes/scrypt.js
-function XorAndSalsa(prev, pi, input, ii, out, oi) {
-  let y00 = prev[pi++] ^ input[ii++], y01 = prev[pi++] ^ input[ii++];
-  let y02 = prev[pi++] ^ input[ii++], y03 = prev[pi++] ^ input[ii++];
-  let y04 = prev[pi++] ^ input[ii++], y05 = prev[pi++] ^ input[ii++];
-  let y06 = prev[pi++] ^ input[ii++], y07 = prev[pi++] ^ input[ii++];
-  let y08 = prev[pi++] ^ input[ii++], y09 = prev[pi++] ^ input[ii++];
-  let y10 = prev[pi++] ^ input[ii++], y11 = prev[pi++] ^ input[ii++];
-  let y12 = prev[pi++] ^ input[ii++], y13 = prev[pi++] ^ input[ii++];
-  let y14 = prev[pi++] ^ input[ii++], y15 = prev[pi++] ^ input[ii++];
-  let x00 = y00, x01 = y01, x02 = y02, x03 = y03, x04 = y04, x05 = y05, x06 = y06, x07 = y07, x08 = y08, x09 = y09, x10 = y10, x11 = y11, x12 = y12, x13 = y13, x14 = y14, x15 = y15;
-  for (let i = 0; i < 8; i += 2) {
-    x04 ^= rotl(x00 + x12 | 0, 7);
-    x08 ^= rotl(x04 + x00 | 0, 9);
-    x12 ^= rotl(x08 + x04 | 0, 13);
-    x00 ^= rotl(x12 + x08 | 0, 18);
-    x09 ^= rotl(x05 + x01 | 0, 7);
-    x13 ^= rotl(x09 + x05 | 0, 9);
-    x01 ^= rotl(x13 + x09 | 0, 13);
-    x05 ^= rotl(x01 + x13 | 0, 18);
-    x14 ^= rotl(x10 + x06 | 0, 7);
-    x02 ^= rotl(x14 + x10 | 0, 9);
-    x06 ^= rotl(x02 + x14 | 0, 13);
-    x10 ^= rotl(x06 + x02 | 0, 18);
-    x03 ^= rotl(x15 + x11 | 0, 7);
-    x07 ^= rotl(x03 + x15 | 0, 9);
-    x11 ^= rotl(x07 + x03 | 0, 13);
-    x15 ^= rotl(x11 + x07 | 0, 18);
-    x01 ^= rotl(x00 + x03 | 0, 7);
-    x02 ^= rotl(x01 + x00 | 0, 9);
-    x03 ^= rotl(x02 + x01 | 0, 13);
-    x00 ^= rotl(x03 + x02 | 0, 18);
-    x06 ^= rotl(x05 + x04 | 0, 7);
-    x07 ^= rotl(x06 + x05 | 0, 9);
-    x04 ^= rotl(x07 + x06 | 0, 13);
-    x05 ^= rotl(x04 + x07 | 0, 18);
-    x11 ^= rotl(x10 + x09 | 0, 7);
-    x08 ^= rotl(x11 + x10 | 0, 9);
-    x09 ^= rotl(x08 + x11 | 0, 13);
-    x10 ^= rotl(x09 + x08 | 0, 18);
-    x12 ^= rotl(x15 + x14 | 0, 7);
-    x13 ^= rotl(x12 + x15 | 0, 9);
-    x14 ^= rotl(x13 + x12 | 0, 13);
-    x15 ^= rotl(x14 + x13 | 0, 18);
-  }
-  out[oi++] = y00 + x00 | 0;
-  out[oi++] = y01 + x01 | 0;
-  out[oi++] = y02 + x02 | 0;
-  out[oi++] = y03 + x03 | 0;
-  out[oi++] = y04 + x04 | 0;
-  out[oi++] = y05 + x05 | 0;
-  out[oi++] = y06 + x06 | 0;
-  out[oi++] = y07 + x07 | 0;
-  out[oi++] = y08 + x08 | 0;
-  out[oi++] = y09 + x09 | 0;
-  out[oi++] = y10 + x10 | 0;
-  out[oi++] = y11 + x11 | 0;
-  out[oi++] = y12 + x12 | 0;
-  out[oi++] = y13 + x13 | 0;
-  out[oi++] = y14 + x14 | 0;
-  out[oi++] = y15 + x15 | 0;
-}
+var SCRYPT_DEFAULT_MAXMEM = 1073743872;
 function BlockMix(input, ii, out, oi, r) {
-  let head = oi + 0;
+  let head = oi;
   let tail = oi + 16 * r;
-  for (let i = 0; i < 16; i++)
-    out[tail + i] = input[ii + (2 * r - 1) * 16 + i];
-  for (let i = 0; i < r; i++, head += 16, ii += 16) {
-    XorAndSalsa(out, tail, input, ii, out, head);
-    if (i > 0)
+  const si = ii + (2 * r - 1) * 16;
+  let s00 = input[si], s01 = input[si + 1];
+  let s02 = input[si + 2], s03 = input[si + 3];
+  let s04 = input[si + 4], s05 = input[si + 5];
+  let s06 = input[si + 6], s07 = input[si + 7];
+  let s08 = input[si + 8], s09 = input[si + 9];
+  let s10 = input[si + 10], s11 = input[si + 11];
+  let s12 = input[si + 12], s13 = input[si + 13];
+  let s14 = input[si + 14], s15 = input[si + 15];
+  for (let block = 0; block < 2 * r; block++) {
+    s00 ^= input[ii];
+    s01 ^= input[ii + 1];
+    s02 ^= input[ii + 2];
+    s03 ^= input[ii + 3];
+    s04 ^= input[ii + 4];
+    s05 ^= input[ii + 5];
+    s06 ^= input[ii + 6];
+    s07 ^= input[ii + 7];
+    s08 ^= input[ii + 8];
+    s09 ^= input[ii + 9];
+    s10 ^= input[ii + 10];
+    s11 ^= input[ii + 11];
+    s12 ^= input[ii + 12];
+    s13 ^= input[ii + 13];
+    s14 ^= input[ii + 14];
+    s15 ^= input[ii + 15];
+    ii += 16;
+    let x00 = s00, x01 = s01, x02 = s02, x03 = s03, x04 = s04, x05 = s05, x06 = s06, x07 = s07, x08 = s08, x09 = s09, x10 = s10, x11 = s11, x12 = s12, x13 = s13, x14 = s14, x15 = s15;
+    for (let round = 0; round < 4; round++) {
+      {
+        const t = x00 + x12 | 0;
+        x04 ^= t << 7 | t >>> 25;
+      }
+      {
+        const t = x04 + x00 | 0;
+        x08 ^= t << 9 | t >>> 23;
+      }
+      {
+        const t = x08 + x04 | 0;
+        x12 ^= t << 13 | t >>> 19;
+      }
+      {
+        const t = x12 + x08 | 0;
+        x00 ^= t << 18 | t >>> 14;
+      }
+      {
+        const t = x05 + x01 | 0;
+        x09 ^= t << 7 | t >>> 25;
+      }
+      {
+        const t = x09 + x05 | 0;
+        x13 ^= t << 9 | t >>> 23;
+      }
+      {
+        const t = x13 + x09 | 0;
+        x01 ^= t << 13 | t >>> 19;
+      }
+      {
+        const t = x01 + x13 | 0;
+        x05 ^= t << 18 | t >>> 14;
+      }
+      {
+        const t = x10 + x06 | 0;
+        x14 ^= t << 7 | t >>> 25;
+      }
+      {
+        const t = x14 + x10 | 0;
+        x02 ^= t << 9 | t >>> 23;
+      }
+      {
+        const t = x02 + x14 | 0;
+        x06 ^= t << 13 | t >>> 19;
+      }
+      {
+        const t = x06 + x02 | 0;
+        x10 ^= t << 18 | t >>> 14;
+      }
+      {
+        const t = x15 + x11 | 0;
+        x03 ^= t << 7 | t >>> 25;
+      }
+      {
+        const t = x03 + x15 | 0;
+        x07 ^= t << 9 | t >>> 23;
+      }
+      {
+        const t = x07 + x03 | 0;
+        x11 ^= t << 13 | t >>> 19;
+      }
+      {
+        const t = x11 + x07 | 0;
+        x15 ^= t << 18 | t >>> 14;
+      }
+      {
+        const t = x00 + x03 | 0;
+        x01 ^= t << 7 | t >>> 25;
+      }
+      {
+        const t = x01 + x00 | 0;
+        x02 ^= t << 9 | t >>> 23;
+      }
+      {
+        const t = x02 + x01 | 0;
+        x03 ^= t << 13 | t >>> 19;
+      }
+      {
+        const t = x03 + x02 | 0;
+        x00 ^= t << 18 | t >>> 14;
+      }
+      {
+        const t = x05 + x04 | 0;
+        x06 ^= t << 7 | t >>> 25;
+      }
+      {
+        const t = x06 + x05 | 0;
+        x07 ^= t << 9 | t >>> 23;
+      }
+      {
+        const t = x07 + x06 | 0;
+        x04 ^= t << 13 | t >>> 19;
+      }
+      {
+        const t = x04 + x07 | 0;
+        x05 ^= t << 18 | t >>> 14;
+      }
+      {
+        const t = x10 + x09 | 0;
+        x11 ^= t << 7 | t >>> 25;
+      }
+      {
+        const t = x11 + x10 | 0;
+        x08 ^= t << 9 | t >>> 23;
+      }
+      {
+        const t = x08 + x11 | 0;
+        x09 ^= t << 13 | t >>> 19;
+      }
+      {
+        const t = x09 + x08 | 0;
+        x10 ^= t << 18 | t >>> 14;
+      }
+      {
+        const t = x15 + x14 | 0;
+        x12 ^= t << 7 | t >>> 25;
+      }
+      {
+        const t = x12 + x15 | 0;
+        x13 ^= t << 9 | t >>> 23;
+      }
+      {
+        const t = x13 + x12 | 0;
+        x14 ^= t << 13 | t >>> 19;
+      }
+      {
+        const t = x14 + x13 | 0;
+        x15 ^= t << 18 | t >>> 14;
+      }
+    }
+    const o = block & 1 ? tail : head;
+    s00 = s00 + x00 | 0;
+    out[o] = s00;
+    s01 = s01 + x01 | 0;
+    out[o + 1] = s01;
+    s02 = s02 + x02 | 0;
+    out[o + 2] = s02;
+    s03 = s03 + x03 | 0;
+    out[o + 3] = s03;
+    s04 = s04 + x04 | 0;
+    out[o + 4] = s04;
+    s05 = s05 + x05 | 0;
+    out[o + 5] = s05;
+    s06 = s06 + x06 | 0;
+    out[o + 6] = s06;
+    s07 = s07 + x07 | 0;
+    out[o + 7] = s07;
+    s08 = s08 + x08 | 0;
+    out[o + 8] = s08;
+    s09 = s09 + x09 | 0;
+    out[o + 9] = s09;
+    s10 = s10 + x10 | 0;
+    out[o + 10] = s10;
+    s11 = s11 + x11 | 0;
+    out[o + 11] = s11;
+    s12 = s12 + x12 | 0;
+    out[o + 12] = s12;
+    s13 = s13 + x13 | 0;
+    out[o + 13] = s13;
+    s14 = s14 + x14 | 0;
+    out[o + 14] = s14;
+    s15 = s15 + x15 | 0;
+    out[o + 15] = s15;
+    if (block & 1)
       tail += 16;
-    XorAndSalsa(out, head, input, ii += 16, out, tail);
+    else
+      head += 16;
   }
 }
-var SCRYPT_DEFAULT_MAXMEM = 128 * 8 * (2 ** 20 + 1 + 1);
 function scryptInit(password, salt, _opts) {
   const opts2 = checkOpts({
     dkLen: 32,
     asyncTick: 10,
     maxmem: SCRYPT_DEFAULT_MAXMEM
-  }, _opts);
+  }, _opts, "opts", ["N", "r", "p", "onProgress"]);
   const { N: N2, r, p, dkLen, asyncTick, maxmem, onProgress } = opts2;
   anumber(N2, "N");
   anumber(r, "r");
@@ -1216,7 +1432,7 @@ function scryptInit(password, salt, _opts) {
   anumber(asyncTick, "asyncTick");
   anumber(maxmem, "maxmem");
   if (onProgress !== void 0 && typeof onProgress !== "function")
-    throw new Error('"onProgress" must be a function');
+    throw new TypeError('"onProgress" must be a function');
   if (r < 1)
     throw new Error('"r" expected integer >= 1');
   const blockSize = 128 * r;
@@ -1227,16 +1443,34 @@ function scryptInit(password, salt, _opts) {
   if (p < 1 || p > (pow32 - 1) * 32 / blockSize)
     throw new Error('"p" expected integer 1..((2^32 - 1) * 32) / (128 * r)');
   if (dkLen < 1 || dkLen > (pow32 - 1) * 32)
-    throw new Error('"dkLen" expected integer 1..(2^32 - 1) * 32');
+    throw new RangeError('"dkLen" expected integer 1..(2^32 - 1) * 32');
+  _checkOutputLength(dkLen, "dkLen");
   const memUsed = blockSize * (N2 + p + 1);
   if (memUsed > maxmem)
-    throw new Error('"maxmem" limit was hit: memUsed(128*r*(N+p+1))=' + memUsed + ", maxmem=" + maxmem);
-  const B = pbkdf2(sha256, password, salt, { c: 1, dkLen: blockSize * p });
-  const B32 = u32(B);
-  const V = u32(new Uint8Array(blockSize * N2));
-  const tmp = u32(new Uint8Array(blockSize));
-  let blockMixCb = () => {
-  };
+    throw new RangeError('"maxmem" limit was hit: memUsed(128*r*(N+p+1))=' + memUsed + ", maxmem=" + maxmem);
+  if (dkLen > maxmem)
+    throw new RangeError('"maxmem" limit was hit: dkLen=' + dkLen + ", maxmem=" + maxmem);
+  const bytes = kdfInputToBytes(password, "password");
+  if (typeof salt !== "string")
+    abytes(salt, void 0, "salt");
+  const pwd = typeof password === "string" ? bytes : copyBytes(bytes);
+  let B;
+  let V;
+  let tmp;
+  try {
+    const workspace = new Uint8Array(blockSize * p);
+    B = workspace;
+    scryptPbkdf2(pwd, salt, workspace.length, workspace);
+    V = new Int32Array(blockSize32 * N2);
+    tmp = new Int32Array(blockSize32);
+  } catch (error) {
+    clean(pwd);
+    if (B)
+      clean(B);
+    throw error;
+  }
+  const B32 = _i32(B);
+  let blockMixCb;
   if (onProgress) {
     const totalBlockMix = 2 * N2 * p;
     const callbackPer = Math.max(Math.floor(totalBlockMix / 1e4), 1);
@@ -1247,42 +1481,69 @@ function scryptInit(password, salt, _opts) {
         try {
           onProgress(blockMixCnt / totalBlockMix);
         } catch (e) {
-          clean(B, V, tmp);
+          clean(B, V, tmp, pwd);
           throw e;
         }
       }
     };
   }
-  return { N: N2, r, p, dkLen, blockSize32, V, B32, B, tmp, blockMixCb, asyncTick };
+  return { N: N2, r, p, dkLen, blockSize32, V, B32, B, tmp, pwd, blockMixCb, asyncTick };
 }
-function scryptOutput(password, dkLen, B, V, tmp) {
-  const res = pbkdf2(sha256, password, B, { c: 1, dkLen });
-  clean(B, V, tmp);
-  return res;
+function scryptOutput(pwd, dkLen, B, V, tmp) {
+  try {
+    return scryptPbkdf2(pwd, B, dkLen);
+  } finally {
+    clean(B, V, tmp, pwd);
+  }
 }
 function scrypt(password, salt, opts2) {
-  const { N: N2, r, p, dkLen, blockSize32, V, B32, B, tmp, blockMixCb } = scryptInit(password, salt, opts2);
-  swap32IfBE(B32);
+  const { N: N2, r, p, dkLen, blockSize32, V, B32, B, tmp, pwd, blockMixCb } = scryptInit(password, salt, opts2);
+  swapWordsIfBE(B32);
+  const mask = N2 - 1;
   for (let pi = 0; pi < p; pi++) {
     const Pi = blockSize32 * pi;
     for (let i = 0; i < blockSize32; i++)
       V[i] = B32[Pi + i];
     for (let i = 0, pos = 0; i < N2 - 1; i++) {
       BlockMix(V, pos, V, pos += blockSize32, r);
-      blockMixCb();
+      if (blockMixCb)
+        blockMixCb();
     }
     BlockMix(V, (N2 - 1) * blockSize32, B32, Pi, r);
-    blockMixCb();
-    for (let i = 0; i < N2; i++) {
-      const j = (B32[Pi + blockSize32 - 16] & N2 - 1) >>> 0;
-      for (let k = 0; k < blockSize32; k++)
-        tmp[k] = B32[Pi + k] ^ V[j * blockSize32 + k];
-      BlockMix(tmp, 0, B32, Pi, r);
+    if (blockMixCb)
       blockMixCb();
+    let cur = B32;
+    let curOff = Pi;
+    let next = tmp;
+    let nextOff = 0;
+    for (let i = 0; i < N2; i++) {
+      const j = (cur[curOff + blockSize32 - 16] & mask) >>> 0;
+      const vj = j * blockSize32;
+      for (let k = 0; k < blockSize32; k += 8) {
+        const cp = curOff + k;
+        const vp = vj + k;
+        cur[cp] ^= V[vp];
+        cur[cp + 1] ^= V[vp + 1];
+        cur[cp + 2] ^= V[vp + 2];
+        cur[cp + 3] ^= V[vp + 3];
+        cur[cp + 4] ^= V[vp + 4];
+        cur[cp + 5] ^= V[vp + 5];
+        cur[cp + 6] ^= V[vp + 6];
+        cur[cp + 7] ^= V[vp + 7];
+      }
+      BlockMix(cur, curOff, next, nextOff, r);
+      const ta = cur;
+      cur = next;
+      next = ta;
+      const to = curOff;
+      curOff = nextOff;
+      nextOff = to;
+      if (blockMixCb)
+        blockMixCb();
     }
   }
-  swap32IfBE(B32);
-  return scryptOutput(password, dkLen, B, V, tmp);
+  swapWordsIfBE(B32);
+  return scryptOutput(pwd, dkLen, B, V, tmp);
 }
 
 // node_modules/@noble/ciphers/utils.js
@@ -1290,7 +1551,7 @@ function isBytes3(a) {
   return a instanceof Uint8Array || ArrayBuffer.isView(a) && a.constructor.name === "Uint8Array" && "BYTES_PER_ELEMENT" in a && a.BYTES_PER_ELEMENT === 1;
 }
 var atitle2 = (title) => title ? `"${title}" ` : "";
-function abool(value, title = "") {
+function abool2(value, title = "") {
   if (typeof value !== "boolean")
     throw new TypeError(atitle2(title) + "expected boolean, got type=" + typeof value);
   return value;
@@ -1315,33 +1576,8 @@ function abytes3(value, length, title = "") {
     throw new TypeError(message);
   throw new RangeError(message);
 }
-var aobject2 = (value, label2) => {
-  if (value === null || typeof value !== "object" || Array.isArray(value))
-    throw new TypeError(label2 === "object" ? "expected valid options object" : `"${label2}" expected object, got type=${typeof value}`);
-};
-function aexists2(instance, checkFinished = true) {
-  if (instance.destroyed)
-    throw new Error("hash was destroyed");
-  if (checkFinished && instance.finished)
-    throw new Error("digest() was already called");
-}
-function aoutput2(out, instance) {
-  abytes3(out, void 0, "output");
-  const min = instance.outputLen;
-  if (!(out.length >= min)) {
-    throw new RangeError('"output" expected length >= ' + min);
-  }
-}
-function u322(arr) {
+function u32(arr) {
   return new Uint32Array(arr.buffer, arr.byteOffset, Math.floor(arr.byteLength / 4));
-}
-function clean2(...arrays) {
-  for (let i = 0; i < arrays.length; i++) {
-    arrays[i].fill(0);
-  }
-}
-function createView2(arr) {
-  return new DataView(arr.buffer, arr.byteOffset, arr.byteLength);
 }
 var isLE2 = /* @__PURE__ */ (() => new Uint8Array(new Uint32Array([287454020]).buffer)[0] === 68)();
 function byteSwap2(word) {
@@ -1361,16 +1597,6 @@ function overlapBytes(a, b) {
   a.byteOffset < b.byteOffset + b.byteLength && // a starts before b end
   b.byteOffset < a.byteOffset + a.byteLength;
 }
-function complexOverlapBytes(input, output) {
-  if (overlapBytes(input, output) && input.byteOffset < output.byteOffset)
-    throw new Error("complex overlap of input and output is not supported");
-}
-function checkOpts2(defaults, opts2) {
-  aobject2(defaults, "defaults");
-  aobject2(opts2, "opts");
-  const merged = Object.assign(defaults, opts2);
-  return merged;
-}
 function equalBytes(a, b) {
   a = abytes3(a);
   b = abytes3(b);
@@ -1381,15 +1607,18 @@ function equalBytes(a, b) {
     diff |= a[i] ^ b[i];
   return diff === 0;
 }
-function wrapMacConstructor(keyLen, macCons, fromMsg) {
-  const mac = macCons;
-  const getArgs = fromMsg || (() => []);
-  const macC = (msg, key) => mac(key, ...getArgs(msg)).update(msg).digest();
-  const tmp = mac(new Uint8Array(keyLen), ...getArgs(new Uint8Array(0)));
-  macC.outputLen = tmp.outputLen;
-  macC.blockLen = tmp.blockLen;
-  macC.create = (key, ...args) => mac(key, ...args);
-  return macC;
+function _checkExtraAAD(args, withAAD, start = 0) {
+  for (let i = start; i < args.length; i++) {
+    if (isBytes3(args[i]))
+      throw new TypeError(withAAD ? "AAD expected as a single argument" : "AAD not supported");
+  }
+}
+function _consumeEncryption(consumed) {
+  if (!consumed)
+    return true;
+  const error = new Error("cannot encrypt() twice with same key + nonce");
+  Object.defineProperty(error, "code", { value: "ERR_CIPHER_ENCRYPT_TWICE" });
+  throw error;
 }
 var wrapCipher = /* @__NO_SIDE_EFFECTS__ */ (params, constructor) => {
   function wrappedCipher(key, ...args) {
@@ -1397,30 +1626,26 @@ var wrapCipher = /* @__NO_SIDE_EFFECTS__ */ (params, constructor) => {
     if (params.nonceLength !== void 0) {
       const nonce = args[0];
       abytes3(nonce, params.varSizeNonce ? void 0 : params.nonceLength, "nonce");
+      args[0] = copyBytes2(nonce);
     }
     const tagl = params.tagLength;
     const aadStart = params.nonceLength !== void 0 ? 1 : 0;
-    if (!params.withAAD) {
-      for (let i = aadStart; i < args.length; i++)
-        if (isBytes3(args[i]))
-          throw new Error("AAD not supported");
-    }
+    if (!params.withAAD)
+      _checkExtraAAD(args, false, aadStart);
     if (params.withAAD && args[aadStart] !== void 0)
       abytes3(args[aadStart], void 0, "AAD");
     const cipher = constructor(key, ...args);
     const checkOutput = (fnLength, output) => {
       if (output !== void 0) {
         if (fnLength !== 2)
-          throw new Error("cipher output not supported");
+          throw new TypeError("cipher output not supported");
         abytes3(output, void 0, "output");
       }
     };
-    let called = false;
+    let consumed = false;
     const wrCipher = {
       encrypt(data, output) {
-        if (called)
-          throw new Error("cannot encrypt() twice with same key + nonce");
-        called = true;
+        consumed = _consumeEncryption(consumed);
         abytes3(data, void 0, "data");
         checkOutput(cipher.encrypt.length, output);
         return cipher.encrypt(data, output);
@@ -1439,6 +1664,8 @@ var wrapCipher = /* @__NO_SIDE_EFFECTS__ */ (params, constructor) => {
   return wrappedCipher;
 };
 function getOutput(expectedLength, out, onlyAligned = true) {
+  anumber3(expectedLength, "expectedLength");
+  abool2(onlyAligned, "onlyAligned");
   if (out === void 0)
     return new Uint8Array(expectedLength);
   abytes3(out, expectedLength, "output");
@@ -1446,403 +1673,264 @@ function getOutput(expectedLength, out, onlyAligned = true) {
     throw new Error("invalid output, must be aligned");
   return out;
 }
-function u64Lengths(dataLength, aadLength, isLE4) {
-  anumber3(dataLength);
-  anumber3(aadLength);
-  abool(isLE4);
-  const num = new Uint8Array(16);
-  const view = createView2(num);
-  view.setBigUint64(0, BigInt(aadLength), isLE4);
-  view.setBigUint64(8, BigInt(dataLength), isLE4);
-  return num;
-}
 function isAligned32(bytes) {
   return bytes.byteOffset % 4 === 0;
 }
-function copyBytes(bytes) {
-  return Uint8Array.from(abytes3(bytes));
+function copyBytes2(bytes) {
+  abytes3(bytes);
+  const res = new Uint8Array(bytes.length);
+  res.set(bytes);
+  return res;
 }
 
 // node_modules/@noble/ciphers/_arx.js
-var encodeStr = (str) => Uint8Array.from(str.split(""), (c) => c.charCodeAt(0));
-var sigma16_32 = /* @__PURE__ */ (() => swap32IfBE2(u322(encodeStr("expand 16-byte k"))))();
-var sigma32_32 = /* @__PURE__ */ (() => swap32IfBE2(u322(encodeStr("expand 32-byte k"))))();
-function rotl2(a, b) {
+function rotl(a, b) {
   return a << b | a >>> 32 - b;
 }
-var BLOCK_LEN = 64;
-var BLOCK_LEN32 = 16;
-var MAX_COUNTER = /* @__PURE__ */ (() => 2 ** 32 - 1)();
-var U32_EMPTY = /* @__PURE__ */ Uint32Array.of();
-function runCipher(core, sigma, key, nonce, data, output, counter, rounds) {
-  const len = data.length;
-  const block = new Uint8Array(BLOCK_LEN);
-  const b32 = u322(block);
-  const isAligned = isLE2 && isAligned32(data) && isAligned32(output);
-  const d32 = isAligned ? u322(data) : U32_EMPTY;
-  const o32 = isAligned ? u322(output) : U32_EMPTY;
-  if (!isLE2) {
-    for (let pos = 0; pos < len; counter++) {
-      core(sigma, key, nonce, b32, counter, rounds);
-      swap32IfBE2(b32);
-      if (counter >= MAX_COUNTER)
-        throw new Error("arx: counter overflow");
-      const take = Math.min(BLOCK_LEN, len - pos);
-      for (let j = 0, posj; j < take; j++) {
-        posj = pos + j;
-        output[posj] = data[posj] ^ block[j];
-      }
-      pos += take;
-    }
-    return;
-  }
-  for (let pos = 0; pos < len; counter++) {
-    core(sigma, key, nonce, b32, counter, rounds);
-    if (counter >= MAX_COUNTER)
-      throw new Error("arx: counter overflow");
-    const take = Math.min(BLOCK_LEN, len - pos);
-    if (isAligned && take === BLOCK_LEN) {
-      const pos32 = pos / 4;
-      if (pos % 4 !== 0)
-        throw new Error("arx: invalid block position");
-      for (let j = 0, posj; j < BLOCK_LEN32; j++) {
-        posj = pos32 + j;
-        o32[posj] = d32[posj] ^ b32[j];
-      }
-      pos += BLOCK_LEN;
-      continue;
-    }
-    for (let j = 0, posj; j < take; j++) {
-      posj = pos + j;
-      output[posj] = data[posj] ^ block[j];
-    }
-    pos += take;
-  }
-}
-function createCipher(core, opts2) {
-  const { allowShortKeys, extendNonceFn, counterLength, counterRight, rounds } = checkOpts2({ allowShortKeys: false, counterLength: 8, counterRight: false, rounds: 20 }, opts2);
-  if (typeof core !== "function")
-    throw new Error("core must be a function");
-  anumber3(counterLength);
-  anumber3(rounds);
-  abool(counterRight);
-  abool(allowShortKeys);
-  return (key, nonce, data, output, counter = 0) => {
-    abytes3(key, void 0, "key");
-    abytes3(nonce, void 0, "nonce");
-    abytes3(data, void 0, "data");
-    const len = data.length;
-    const hasOutput = output !== void 0;
-    output = getOutput(len, output, false);
-    if (hasOutput)
-      complexOverlapBytes(data, output);
-    anumber3(counter);
-    if (counter < 0 || counter >= MAX_COUNTER)
-      throw new Error("arx: counter overflow");
-    const toClean = [];
-    let l = key.length;
-    let k;
-    let sigma;
-    if (l === 32) {
-      toClean.push(k = copyBytes(key));
-      sigma = sigma32_32;
-    } else if (l === 16 && allowShortKeys) {
-      k = new Uint8Array(32);
-      k.set(key);
-      k.set(key, 16);
-      sigma = sigma16_32;
-      toClean.push(k);
-    } else {
-      abytes3(key, 32, "arx key");
-      throw new Error("invalid key size");
-    }
-    if (!isLE2 || !isAligned32(nonce))
-      toClean.push(nonce = copyBytes(nonce));
-    let k32 = u322(k);
-    if (extendNonceFn) {
-      if (nonce.length !== 24)
-        throw new Error("arx: extended nonce must be 24 bytes");
-      const n16 = nonce.subarray(0, 16);
-      if (isLE2)
-        extendNonceFn(sigma, k32, u322(n16), k32);
-      else {
-        const sigmaRaw = swap32IfBE2(Uint32Array.from(sigma));
-        extendNonceFn(sigmaRaw, k32, u322(n16), k32);
-        clean2(sigmaRaw);
-        swap32IfBE2(k32);
-      }
-      nonce = nonce.subarray(16);
-    } else if (!isLE2)
-      swap32IfBE2(k32);
-    const nonceNcLen = 16 - counterLength;
-    if (nonceNcLen !== nonce.length)
-      throw new Error(`arx: nonce must be ${nonceNcLen} or 16 bytes`);
-    if (nonceNcLen !== 12) {
-      const nc = new Uint8Array(12);
-      nc.set(nonce, counterRight ? 0 : 12 - nonce.length);
-      nonce = nc;
-      toClean.push(nonce);
-    }
-    const n32 = swap32IfBE2(u322(nonce));
-    try {
-      runCipher(core, sigma, k32, n32, data, output, counter, rounds);
-      return output;
-    } finally {
-      clean2(...toClean);
-    }
-  };
+function _getPoly1305Output(length, output, key, nonce, AAD) {
+  const out = getOutput(length, output, false);
+  if (output && (overlapBytes(out, key) || overlapBytes(out, nonce)))
+    throw new RangeError("output overlapping key or nonce is not supported");
+  if (output && AAD && overlapBytes(out, AAD))
+    throw new RangeError("output overlapping AAD is not supported");
+  return out;
 }
 
 // node_modules/@noble/ciphers/_poly1305.js
-function u8to16(a, i) {
-  return a[i++] & 255 | (a[i++] & 255) << 8;
+var TWO_22 = 4194304;
+var INV_22 = 1 / 4194304;
+var INV_32 = 1 / 4294967296;
+function polyCarryFold(st, off) {
+  let c = 0;
+  for (let i = 0; i < 5; i++) {
+    const v = st[off + i] + c;
+    c = Math.floor(v * INV_22);
+    st[off + i] = v - c * TWO_22;
+  }
+  let h5 = st[off + 5] + c;
+  c = Math.floor(h5 / 1048576);
+  st[off + 5] = h5 - c * 1048576;
+  let h0 = st[off] + c * 5;
+  c = Math.floor(h0 * INV_22);
+  st[off] = h0 - c * TWO_22;
+  for (let i = 1; i < 5; i++) {
+    const v = st[off + i] + c;
+    c = v >>> 22;
+    st[off + i] = v & 4194303;
+  }
+  h5 = st[off + 5] + c;
+  c = h5 >>> 20;
+  st[off + 5] = h5 & 1048575;
+  h0 = st[off] + c * 5;
+  c = h0 >>> 22;
+  st[off] = h0 & 4194303;
+  st[off + 1] += c;
 }
-var Poly1305 = class {
-  blockLen = 16;
-  outputLen = 16;
-  buffer = new Uint8Array(16);
-  r = new Uint16Array(10);
-  // Allocating 1 array with .subarray() here is slower than 3
-  h = new Uint16Array(10);
-  pad = new Uint16Array(8);
-  pos = 0;
-  finished = false;
-  destroyed = false;
-  // Can be speed-up using BigUint64Array, at the cost of complexity
-  constructor(key) {
-    key = copyBytes(abytes3(key, 32, "key"));
-    const t0 = u8to16(key, 0);
-    const t1 = u8to16(key, 2);
-    const t2 = u8to16(key, 4);
-    const t3 = u8to16(key, 6);
-    const t4 = u8to16(key, 8);
-    const t5 = u8to16(key, 10);
-    const t6 = u8to16(key, 12);
-    const t7 = u8to16(key, 14);
-    this.r[0] = t0 & 8191;
-    this.r[1] = (t0 >>> 13 | t1 << 3) & 8191;
-    this.r[2] = (t1 >>> 10 | t2 << 6) & 7939;
-    this.r[3] = (t2 >>> 7 | t3 << 9) & 8191;
-    this.r[4] = (t3 >>> 4 | t4 << 12) & 255;
-    this.r[5] = t4 >>> 1 & 8190;
-    this.r[6] = (t4 >>> 14 | t5 << 2) & 8191;
-    this.r[7] = (t5 >>> 11 | t6 << 5) & 8065;
-    this.r[8] = (t6 >>> 8 | t7 << 8) & 8191;
-    this.r[9] = t7 >>> 5 & 127;
-    for (let i = 0; i < 8; i++)
-      this.pad[i] = u8to16(key, 16 + 2 * i);
+function _polyInitR2(st) {
+  const r0 = st[6];
+  const r1 = st[7];
+  const r2 = st[8];
+  const r3 = st[9];
+  const r4 = st[10];
+  const r5 = st[11];
+  const s1 = 20 * r1;
+  const s2 = 20 * r2;
+  const s3 = 20 * r3;
+  const s4 = 20 * r4;
+  const s5 = 20 * r5;
+  st[12] = r0 * r0 + r1 * s5 + r2 * s4 + r3 * s3 + r4 * s2 + r5 * s1;
+  st[13] = r0 * r1 + r1 * r0 + r2 * s5 + r3 * s4 + r4 * s3 + r5 * s2;
+  st[14] = r0 * r2 + r1 * r1 + r2 * r0 + r3 * s5 + r4 * s4 + r5 * s3;
+  st[15] = r0 * r3 + r1 * r2 + r2 * r1 + r3 * r0 + r4 * s5 + r5 * s4;
+  st[16] = r0 * r4 + r1 * r3 + r2 * r2 + r3 * r1 + r4 * r0 + r5 * s5;
+  st[17] = r0 * r5 + r1 * r4 + r2 * r3 + r3 * r2 + r4 * r1 + r5 * r0;
+  polyCarryFold(st, 12);
+}
+function _polyBlocks2Way(st, m32, n32) {
+  let h0 = st[0];
+  let h1 = st[1];
+  let h2 = st[2];
+  let h3 = st[3];
+  let h4 = st[4];
+  let h5 = st[5];
+  const r0 = st[6];
+  const r1 = st[7];
+  const r2 = st[8];
+  const r3 = st[9];
+  const r4 = st[10];
+  const r5 = st[11];
+  const q0 = st[12];
+  const q1 = st[13];
+  const q2 = st[14];
+  const q3 = st[15];
+  const q4 = st[16];
+  const q5 = st[17];
+  const s1 = 20 * r1;
+  const s2 = 20 * r2;
+  const s3 = 20 * r3;
+  const s4 = 20 * r4;
+  const s5 = 20 * r5;
+  const p1 = 20 * q1;
+  const p2 = 20 * q2;
+  const p3 = 20 * q3;
+  const p4 = 20 * q4;
+  const p5 = 20 * q5;
+  for (let i = 0; i < n32; i += 8) {
+    const a0 = m32[i];
+    const a1 = m32[i + 1];
+    const a2 = m32[i + 2];
+    const a3 = m32[i + 3];
+    const b0 = m32[i + 4];
+    const b1 = m32[i + 5];
+    const b2 = m32[i + 6];
+    const b3 = m32[i + 7];
+    h0 += a0 & 4194303;
+    h1 += (a0 >>> 22 | a1 << 10) & 4194303;
+    h2 += (a1 >>> 12 | a2 << 20) & 4194303;
+    h3 += a2 >>> 2 & 4194303;
+    h4 += (a2 >>> 24 | a3 << 8) & 4194303;
+    h5 += a3 >>> 14 | 262144;
+    const m0 = b0 & 4194303;
+    const m1 = (b0 >>> 22 | b1 << 10) & 4194303;
+    const m2 = (b1 >>> 12 | b2 << 20) & 4194303;
+    const m3 = b2 >>> 2 & 4194303;
+    const m4 = (b2 >>> 24 | b3 << 8) & 4194303;
+    const m5 = b3 >>> 14 | 262144;
+    const d0 = h0 * q0 + h1 * p5 + h2 * p4 + h3 * p3 + h4 * p2 + h5 * p1 + m0 * r0 + m1 * s5 + m2 * s4 + m3 * s3 + m4 * s2 + m5 * s1;
+    const d1 = h0 * q1 + h1 * q0 + h2 * p5 + h3 * p4 + h4 * p3 + h5 * p2 + m0 * r1 + m1 * r0 + m2 * s5 + m3 * s4 + m4 * s3 + m5 * s2;
+    const d2 = h0 * q2 + h1 * q1 + h2 * q0 + h3 * p5 + h4 * p4 + h5 * p3 + m0 * r2 + m1 * r1 + m2 * r0 + m3 * s5 + m4 * s4 + m5 * s3;
+    const d3 = h0 * q3 + h1 * q2 + h2 * q1 + h3 * q0 + h4 * p5 + h5 * p4 + m0 * r3 + m1 * r2 + m2 * r1 + m3 * r0 + m4 * s5 + m5 * s4;
+    const d4 = h0 * q4 + h1 * q3 + h2 * q2 + h3 * q1 + h4 * q0 + h5 * p5 + m0 * r4 + m1 * r3 + m2 * r2 + m3 * r1 + m4 * r0 + m5 * s5;
+    const d5 = h0 * q5 + h1 * q4 + h2 * q3 + h3 * q2 + h4 * q1 + h5 * q0 + m0 * r5 + m1 * r4 + m2 * r3 + m3 * r2 + m4 * r1 + m5 * r0;
+    const c0 = d0 * INV_22 | 0;
+    const c1 = d1 * INV_22 | 0;
+    const c2 = d2 * INV_22 | 0;
+    const c3 = d3 * INV_22 | 0;
+    const c4 = d4 * INV_22 | 0;
+    const c5 = d5 * INV_22 | 0;
+    const t0 = (d0 & 4194303) + c5 * 20;
+    const t1 = (d1 & 4194303) + c0;
+    const t2 = (d2 & 4194303) + c1;
+    const t3 = (d3 & 4194303) + c2;
+    const t4 = (d4 & 4194303) + c3;
+    const t5 = (d5 & 4194303) + c4;
+    h0 = (t0 & 4194303) + (t5 >>> 22) * 20;
+    h1 = (t1 & 4194303) + (t0 >>> 22);
+    h2 = (t2 & 4194303) + (t1 >>> 22);
+    h3 = (t3 & 4194303) + (t2 >>> 22);
+    h4 = (t4 & 4194303) + (t3 >>> 22);
+    h5 = (t5 & 4194303) + (t4 >>> 22);
   }
-  process(data, offset, isLast = false) {
-    const hibit = isLast ? 0 : 1 << 11;
-    const { h, r } = this;
-    const r0 = r[0];
-    const r1 = r[1];
-    const r2 = r[2];
-    const r3 = r[3];
-    const r4 = r[4];
-    const r5 = r[5];
-    const r6 = r[6];
-    const r7 = r[7];
-    const r8 = r[8];
-    const r9 = r[9];
-    const t0 = u8to16(data, offset + 0);
-    const t1 = u8to16(data, offset + 2);
-    const t2 = u8to16(data, offset + 4);
-    const t3 = u8to16(data, offset + 6);
-    const t4 = u8to16(data, offset + 8);
-    const t5 = u8to16(data, offset + 10);
-    const t6 = u8to16(data, offset + 12);
-    const t7 = u8to16(data, offset + 14);
-    let h0 = h[0] + (t0 & 8191);
-    let h1 = h[1] + ((t0 >>> 13 | t1 << 3) & 8191);
-    let h2 = h[2] + ((t1 >>> 10 | t2 << 6) & 8191);
-    let h3 = h[3] + ((t2 >>> 7 | t3 << 9) & 8191);
-    let h4 = h[4] + ((t3 >>> 4 | t4 << 12) & 8191);
-    let h5 = h[5] + (t4 >>> 1 & 8191);
-    let h6 = h[6] + ((t4 >>> 14 | t5 << 2) & 8191);
-    let h7 = h[7] + ((t5 >>> 11 | t6 << 5) & 8191);
-    let h8 = h[8] + ((t6 >>> 8 | t7 << 8) & 8191);
-    let h9 = h[9] + (t7 >>> 5 | hibit);
-    let c = 0;
-    let d0 = c + h0 * r0 + h1 * (5 * r9) + h2 * (5 * r8) + h3 * (5 * r7) + h4 * (5 * r6);
-    c = d0 >>> 13;
-    d0 &= 8191;
-    d0 += h5 * (5 * r5) + h6 * (5 * r4) + h7 * (5 * r3) + h8 * (5 * r2) + h9 * (5 * r1);
-    c += d0 >>> 13;
-    d0 &= 8191;
-    let d1 = c + h0 * r1 + h1 * r0 + h2 * (5 * r9) + h3 * (5 * r8) + h4 * (5 * r7);
-    c = d1 >>> 13;
-    d1 &= 8191;
-    d1 += h5 * (5 * r6) + h6 * (5 * r5) + h7 * (5 * r4) + h8 * (5 * r3) + h9 * (5 * r2);
-    c += d1 >>> 13;
-    d1 &= 8191;
-    let d2 = c + h0 * r2 + h1 * r1 + h2 * r0 + h3 * (5 * r9) + h4 * (5 * r8);
-    c = d2 >>> 13;
-    d2 &= 8191;
-    d2 += h5 * (5 * r7) + h6 * (5 * r6) + h7 * (5 * r5) + h8 * (5 * r4) + h9 * (5 * r3);
-    c += d2 >>> 13;
-    d2 &= 8191;
-    let d3 = c + h0 * r3 + h1 * r2 + h2 * r1 + h3 * r0 + h4 * (5 * r9);
-    c = d3 >>> 13;
-    d3 &= 8191;
-    d3 += h5 * (5 * r8) + h6 * (5 * r7) + h7 * (5 * r6) + h8 * (5 * r5) + h9 * (5 * r4);
-    c += d3 >>> 13;
-    d3 &= 8191;
-    let d4 = c + h0 * r4 + h1 * r3 + h2 * r2 + h3 * r1 + h4 * r0;
-    c = d4 >>> 13;
-    d4 &= 8191;
-    d4 += h5 * (5 * r9) + h6 * (5 * r8) + h7 * (5 * r7) + h8 * (5 * r6) + h9 * (5 * r5);
-    c += d4 >>> 13;
-    d4 &= 8191;
-    let d5 = c + h0 * r5 + h1 * r4 + h2 * r3 + h3 * r2 + h4 * r1;
-    c = d5 >>> 13;
-    d5 &= 8191;
-    d5 += h5 * r0 + h6 * (5 * r9) + h7 * (5 * r8) + h8 * (5 * r7) + h9 * (5 * r6);
-    c += d5 >>> 13;
-    d5 &= 8191;
-    let d6 = c + h0 * r6 + h1 * r5 + h2 * r4 + h3 * r3 + h4 * r2;
-    c = d6 >>> 13;
-    d6 &= 8191;
-    d6 += h5 * r1 + h6 * r0 + h7 * (5 * r9) + h8 * (5 * r8) + h9 * (5 * r7);
-    c += d6 >>> 13;
-    d6 &= 8191;
-    let d7 = c + h0 * r7 + h1 * r6 + h2 * r5 + h3 * r4 + h4 * r3;
-    c = d7 >>> 13;
-    d7 &= 8191;
-    d7 += h5 * r2 + h6 * r1 + h7 * r0 + h8 * (5 * r9) + h9 * (5 * r8);
-    c += d7 >>> 13;
-    d7 &= 8191;
-    let d8 = c + h0 * r8 + h1 * r7 + h2 * r6 + h3 * r5 + h4 * r4;
-    c = d8 >>> 13;
-    d8 &= 8191;
-    d8 += h5 * r3 + h6 * r2 + h7 * r1 + h8 * r0 + h9 * (5 * r9);
-    c += d8 >>> 13;
-    d8 &= 8191;
-    let d9 = c + h0 * r9 + h1 * r8 + h2 * r7 + h3 * r6 + h4 * r5;
-    c = d9 >>> 13;
-    d9 &= 8191;
-    d9 += h5 * r4 + h6 * r3 + h7 * r2 + h8 * r1 + h9 * r0;
-    c += d9 >>> 13;
-    d9 &= 8191;
-    c = (c << 2) + c | 0;
-    c = c + d0 | 0;
-    d0 = c & 8191;
-    c = c >>> 13;
-    d1 += c;
-    h[0] = d0;
-    h[1] = d1;
-    h[2] = d2;
-    h[3] = d3;
-    h[4] = d4;
-    h[5] = d5;
-    h[6] = d6;
-    h[7] = d7;
-    h[8] = d8;
-    h[9] = d9;
+  st[0] = h0;
+  st[1] = h1;
+  st[2] = h2;
+  st[3] = h3;
+  st[4] = h4;
+  st[5] = h5;
+}
+function _polyStep1(st, w0, w1, w2, w3, hibit = 262144) {
+  const r0 = st[6];
+  const r1 = st[7];
+  const r2 = st[8];
+  const r3 = st[9];
+  const r4 = st[10];
+  const r5 = st[11];
+  const s1 = 20 * r1;
+  const s2 = 20 * r2;
+  const s3 = 20 * r3;
+  const s4 = 20 * r4;
+  const s5 = 20 * r5;
+  const h0 = st[0] + (w0 & 4194303);
+  const h1 = st[1] + ((w0 >>> 22 | w1 << 10) & 4194303);
+  const h2 = st[2] + ((w1 >>> 12 | w2 << 20) & 4194303);
+  const h3 = st[3] + (w2 >>> 2 & 4194303);
+  const h4 = st[4] + ((w2 >>> 24 | w3 << 8) & 4194303);
+  const h5 = st[5] + (w3 >>> 14 | hibit);
+  const d0 = h0 * r0 + h1 * s5 + h2 * s4 + h3 * s3 + h4 * s2 + h5 * s1;
+  const d1 = h0 * r1 + h1 * r0 + h2 * s5 + h3 * s4 + h4 * s3 + h5 * s2;
+  const d2 = h0 * r2 + h1 * r1 + h2 * r0 + h3 * s5 + h4 * s4 + h5 * s3;
+  const d3 = h0 * r3 + h1 * r2 + h2 * r1 + h3 * r0 + h4 * s5 + h5 * s4;
+  const d4 = h0 * r4 + h1 * r3 + h2 * r2 + h3 * r1 + h4 * r0 + h5 * s5;
+  const d5 = h0 * r5 + h1 * r4 + h2 * r3 + h3 * r2 + h4 * r1 + h5 * r0;
+  const c0 = d0 * INV_22 | 0;
+  const c1 = d1 * INV_22 | 0;
+  const c2 = d2 * INV_22 | 0;
+  const c3 = d3 * INV_22 | 0;
+  const c4 = d4 * INV_22 | 0;
+  const c5 = d5 * INV_22 | 0;
+  const t0 = (d0 & 4194303) + c5 * 20;
+  const t1 = (d1 & 4194303) + c0;
+  const t2 = (d2 & 4194303) + c1;
+  const t3 = (d3 & 4194303) + c2;
+  const t4 = (d4 & 4194303) + c3;
+  const t5 = (d5 & 4194303) + c4;
+  st[0] = (t0 & 4194303) + (t5 >>> 22) * 20;
+  st[1] = (t1 & 4194303) + (t0 >>> 22);
+  st[2] = (t2 & 4194303) + (t1 >>> 22);
+  st[3] = (t3 & 4194303) + (t2 >>> 22);
+  st[4] = (t4 & 4194303) + (t3 >>> 22);
+  st[5] = (t5 & 4194303) + (t4 >>> 22);
+}
+function _polyInitKey(st, k0, k1, k2, k3, wantR2) {
+  k0 &= 268435455;
+  k1 &= 268435452;
+  k2 &= 268435452;
+  k3 &= 268435452;
+  st.fill(0, 0, 6);
+  st[6] = k0 & 4194303;
+  st[7] = (k0 >>> 22 | k1 << 10) & 4194303;
+  st[8] = (k1 >>> 12 | k2 << 20) & 4194303;
+  st[9] = k2 >>> 2 & 4194303;
+  st[10] = (k2 >>> 24 | k3 << 8) & 4194303;
+  st[11] = k3 >>> 14;
+  if (wantR2)
+    _polyInitR2(st);
+}
+function _polyFinalize(st, pad, out, off) {
+  polyCarryFold(st, 0);
+  let h0 = st[0];
+  let h1 = st[1];
+  let h2 = st[2];
+  let h3 = st[3];
+  let h4 = st[4];
+  let h5 = st[5];
+  let g0 = h0 + 5;
+  let c = g0 >>> 22;
+  g0 &= 4194303;
+  let g1 = h1 + c;
+  c = g1 >>> 22;
+  g1 &= 4194303;
+  let g2 = h2 + c;
+  c = g2 >>> 22;
+  g2 &= 4194303;
+  let g3 = h3 + c;
+  c = g3 >>> 22;
+  g3 &= 4194303;
+  let g4 = h4 + c;
+  c = g4 >>> 22;
+  g4 &= 4194303;
+  let g5 = h5 + c;
+  c = g5 >>> 20;
+  g5 &= 1048575;
+  const mask = -c;
+  const nmask = ~mask;
+  h0 = h0 & nmask | g0 & mask;
+  h1 = h1 & nmask | g1 & mask;
+  h2 = h2 & nmask | g2 & mask;
+  h3 = h3 & nmask | g3 & mask;
+  h4 = h4 & nmask | g4 & mask;
+  h5 = h5 & nmask | g5 & mask;
+  let f = 0;
+  for (let i = 0; i < 4; i++) {
+    const oi = i === 0 ? (h0 | h1 << 22) >>> 0 : i === 1 ? (h1 >>> 10 | h2 << 12) >>> 0 : i === 2 ? (h2 >>> 20 | h3 << 2 | h4 << 24) >>> 0 : (h4 >>> 8 | h5 << 14) >>> 0;
+    f = oi + pad[i] + Math.floor(f * INV_32);
+    const w = f | 0;
+    out[off + i * 4] = w;
+    out[off + i * 4 + 1] = w >>> 8;
+    out[off + i * 4 + 2] = w >>> 16;
+    out[off + i * 4 + 3] = w >>> 24;
   }
-  finalize() {
-    const { h, pad } = this;
-    const g = new Uint16Array(10);
-    let c = h[1] >>> 13;
-    h[1] &= 8191;
-    for (let i = 2; i < 10; i++) {
-      h[i] += c;
-      c = h[i] >>> 13;
-      h[i] &= 8191;
-    }
-    h[0] += c * 5;
-    c = h[0] >>> 13;
-    h[0] &= 8191;
-    h[1] += c;
-    c = h[1] >>> 13;
-    h[1] &= 8191;
-    h[2] += c;
-    g[0] = h[0] + 5;
-    c = g[0] >>> 13;
-    g[0] &= 8191;
-    for (let i = 1; i < 10; i++) {
-      g[i] = h[i] + c;
-      c = g[i] >>> 13;
-      g[i] &= 8191;
-    }
-    g[9] -= 1 << 13;
-    let mask = (c ^ 1) - 1;
-    for (let i = 0; i < 10; i++)
-      g[i] &= mask;
-    mask = ~mask;
-    for (let i = 0; i < 10; i++)
-      h[i] = h[i] & mask | g[i];
-    h[0] = (h[0] | h[1] << 13) & 65535;
-    h[1] = (h[1] >>> 3 | h[2] << 10) & 65535;
-    h[2] = (h[2] >>> 6 | h[3] << 7) & 65535;
-    h[3] = (h[3] >>> 9 | h[4] << 4) & 65535;
-    h[4] = (h[4] >>> 12 | h[5] << 1 | h[6] << 14) & 65535;
-    h[5] = (h[6] >>> 2 | h[7] << 11) & 65535;
-    h[6] = (h[7] >>> 5 | h[8] << 8) & 65535;
-    h[7] = (h[8] >>> 8 | h[9] << 5) & 65535;
-    let f = h[0] + pad[0];
-    h[0] = f & 65535;
-    for (let i = 1; i < 8; i++) {
-      f = (h[i] + pad[i] | 0) + (f >>> 16) | 0;
-      h[i] = f & 65535;
-    }
-    clean2(g);
-  }
-  update(data) {
-    aexists2(this);
-    abytes3(data);
-    data = copyBytes(data);
-    const { buffer, blockLen } = this;
-    const len = data.length;
-    for (let pos = 0; pos < len; ) {
-      const take = Math.min(blockLen - this.pos, len - pos);
-      if (take === blockLen) {
-        for (; blockLen <= len - pos; pos += blockLen)
-          this.process(data, pos);
-        continue;
-      }
-      buffer.set(data.subarray(pos, pos + take), this.pos);
-      this.pos += take;
-      pos += take;
-      if (this.pos === blockLen) {
-        this.process(buffer, 0, false);
-        this.pos = 0;
-      }
-    }
-    return this;
-  }
-  destroy() {
-    this.destroyed = true;
-    clean2(this.h, this.r, this.buffer, this.pad);
-  }
-  digestInto(out) {
-    aexists2(this);
-    aoutput2(out, this);
-    this.finished = true;
-    const { buffer, h } = this;
-    let { pos } = this;
-    if (pos) {
-      buffer[pos++] = 1;
-      for (; pos < 16; pos++)
-        buffer[pos] = 0;
-      this.process(buffer, 0, true);
-    }
-    this.finalize();
-    let opos = 0;
-    for (let i = 0; i < 8; i++) {
-      out[opos++] = h[i] >>> 0;
-      out[opos++] = h[i] >>> 8;
-    }
-  }
-  digest() {
-    const { buffer, outputLen } = this;
-    this.digestInto(buffer);
-    const res = buffer.slice(0, outputLen);
-    this.destroy();
-    return res;
-  }
-};
-var poly1305 = /* @__PURE__ */ wrapMacConstructor(32, (key) => new Poly1305(key));
+}
 
 // node_modules/@noble/ciphers/chacha.js
 function chachaCore(s, k, n, out, cnt, rounds = 20) {
@@ -1850,69 +1938,69 @@ function chachaCore(s, k, n, out, cnt, rounds = 20) {
   let x00 = y00, x01 = y01, x02 = y02, x03 = y03, x04 = y04, x05 = y05, x06 = y06, x07 = y07, x08 = y08, x09 = y09, x10 = y10, x11 = y11, x12 = y12, x13 = y13, x14 = y14, x15 = y15;
   for (let r = 0; r < rounds; r += 2) {
     x00 = x00 + x04 | 0;
-    x12 = rotl2(x12 ^ x00, 16);
+    x12 = rotl(x12 ^ x00, 16);
     x08 = x08 + x12 | 0;
-    x04 = rotl2(x04 ^ x08, 12);
+    x04 = rotl(x04 ^ x08, 12);
     x00 = x00 + x04 | 0;
-    x12 = rotl2(x12 ^ x00, 8);
+    x12 = rotl(x12 ^ x00, 8);
     x08 = x08 + x12 | 0;
-    x04 = rotl2(x04 ^ x08, 7);
+    x04 = rotl(x04 ^ x08, 7);
     x01 = x01 + x05 | 0;
-    x13 = rotl2(x13 ^ x01, 16);
+    x13 = rotl(x13 ^ x01, 16);
     x09 = x09 + x13 | 0;
-    x05 = rotl2(x05 ^ x09, 12);
+    x05 = rotl(x05 ^ x09, 12);
     x01 = x01 + x05 | 0;
-    x13 = rotl2(x13 ^ x01, 8);
+    x13 = rotl(x13 ^ x01, 8);
     x09 = x09 + x13 | 0;
-    x05 = rotl2(x05 ^ x09, 7);
+    x05 = rotl(x05 ^ x09, 7);
     x02 = x02 + x06 | 0;
-    x14 = rotl2(x14 ^ x02, 16);
+    x14 = rotl(x14 ^ x02, 16);
     x10 = x10 + x14 | 0;
-    x06 = rotl2(x06 ^ x10, 12);
+    x06 = rotl(x06 ^ x10, 12);
     x02 = x02 + x06 | 0;
-    x14 = rotl2(x14 ^ x02, 8);
+    x14 = rotl(x14 ^ x02, 8);
     x10 = x10 + x14 | 0;
-    x06 = rotl2(x06 ^ x10, 7);
+    x06 = rotl(x06 ^ x10, 7);
     x03 = x03 + x07 | 0;
-    x15 = rotl2(x15 ^ x03, 16);
+    x15 = rotl(x15 ^ x03, 16);
     x11 = x11 + x15 | 0;
-    x07 = rotl2(x07 ^ x11, 12);
+    x07 = rotl(x07 ^ x11, 12);
     x03 = x03 + x07 | 0;
-    x15 = rotl2(x15 ^ x03, 8);
+    x15 = rotl(x15 ^ x03, 8);
     x11 = x11 + x15 | 0;
-    x07 = rotl2(x07 ^ x11, 7);
+    x07 = rotl(x07 ^ x11, 7);
     x00 = x00 + x05 | 0;
-    x15 = rotl2(x15 ^ x00, 16);
+    x15 = rotl(x15 ^ x00, 16);
     x10 = x10 + x15 | 0;
-    x05 = rotl2(x05 ^ x10, 12);
+    x05 = rotl(x05 ^ x10, 12);
     x00 = x00 + x05 | 0;
-    x15 = rotl2(x15 ^ x00, 8);
+    x15 = rotl(x15 ^ x00, 8);
     x10 = x10 + x15 | 0;
-    x05 = rotl2(x05 ^ x10, 7);
+    x05 = rotl(x05 ^ x10, 7);
     x01 = x01 + x06 | 0;
-    x12 = rotl2(x12 ^ x01, 16);
+    x12 = rotl(x12 ^ x01, 16);
     x11 = x11 + x12 | 0;
-    x06 = rotl2(x06 ^ x11, 12);
+    x06 = rotl(x06 ^ x11, 12);
     x01 = x01 + x06 | 0;
-    x12 = rotl2(x12 ^ x01, 8);
+    x12 = rotl(x12 ^ x01, 8);
     x11 = x11 + x12 | 0;
-    x06 = rotl2(x06 ^ x11, 7);
+    x06 = rotl(x06 ^ x11, 7);
     x02 = x02 + x07 | 0;
-    x13 = rotl2(x13 ^ x02, 16);
+    x13 = rotl(x13 ^ x02, 16);
     x08 = x08 + x13 | 0;
-    x07 = rotl2(x07 ^ x08, 12);
+    x07 = rotl(x07 ^ x08, 12);
     x02 = x02 + x07 | 0;
-    x13 = rotl2(x13 ^ x02, 8);
+    x13 = rotl(x13 ^ x02, 8);
     x08 = x08 + x13 | 0;
-    x07 = rotl2(x07 ^ x08, 7);
+    x07 = rotl(x07 ^ x08, 7);
     x03 = x03 + x04 | 0;
-    x14 = rotl2(x14 ^ x03, 16);
+    x14 = rotl(x14 ^ x03, 16);
     x09 = x09 + x14 | 0;
-    x04 = rotl2(x04 ^ x09, 12);
+    x04 = rotl(x04 ^ x09, 12);
     x03 = x03 + x04 | 0;
-    x14 = rotl2(x14 ^ x03, 8);
+    x14 = rotl(x14 ^ x03, 8);
     x09 = x09 + x14 | 0;
-    x04 = rotl2(x04 ^ x09, 7);
+    x04 = rotl(x04 ^ x09, 7);
   }
   let oi = 0;
   out[oi++] = y00 + x00 | 0;
@@ -1932,66 +2020,207 @@ function chachaCore(s, k, n, out, cnt, rounds = 20) {
   out[oi++] = y14 + x14 | 0;
   out[oi++] = y15 + x15 | 0;
 }
-var chacha20 = /* @__PURE__ */ createCipher(chachaCore, {
-  counterRight: false,
-  counterLength: 4,
-  allowShortKeys: false
-});
-var ZEROS16 = /* @__PURE__ */ new Uint8Array(16);
-var updatePadded = (h, msg) => {
-  h.update(msg);
-  const leftover = msg.length % 16;
-  if (leftover)
-    h.update(ZEROS16.subarray(leftover));
-};
-var ZEROS32 = /* @__PURE__ */ new Uint8Array(32);
-function computeTag(fn, key, nonce, ciphertext, AAD) {
-  if (AAD !== void 0)
-    abytes3(AAD, void 0, "AAD");
-  const authKey = fn(key, nonce, ZEROS32);
-  const lengths = u64Lengths(ciphertext.length, AAD ? AAD.length : 0, true);
-  const h = poly1305.create(authKey);
-  if (AAD)
-    updatePadded(h, AAD);
-  updatePadded(h, ciphertext);
-  h.update(lengths);
-  const res = h.digest();
-  clean2(authKey, lengths);
-  return res;
+var SIGMA32 = /* @__PURE__ */ Uint32Array.of(1634760805, 857760878, 2036477234, 1797285236);
+var AEAD_K = /* @__PURE__ */ new Uint32Array(8);
+var AEAD_N = /* @__PURE__ */ new Uint32Array(3);
+var AEAD_I = /* @__PURE__ */ new Uint32Array(4);
+var AEAD_I1 = /* @__PURE__ */ (() => AEAD_I.subarray(1))();
+var BLK_U8 = /* @__PURE__ */ new Uint8Array(64);
+var BLK_U32 = /* @__PURE__ */ (() => new Uint32Array(BLK_U8.buffer))();
+var CHUNK_U8 = /* @__PURE__ */ new Uint8Array(4096);
+var CHUNK_I32 = /* @__PURE__ */ (() => new Int32Array(CHUNK_U8.buffer))();
+var POLY_ST = /* @__PURE__ */ new Float64Array(18);
+var POLY_PAD = /* @__PURE__ */ new Uint32Array(4);
+var TAG_BUF = /* @__PURE__ */ new Uint8Array(16);
+function i32le(b, i) {
+  return b[i] | b[i + 1] << 8 | b[i + 2] << 16 | b[i + 3] << 24;
 }
-var _poly1305_aead = (xorStream) => (key, nonce, AAD) => {
-  const tagLength = 16;
-  return {
-    encrypt(plaintext, output) {
-      const plength = plaintext.length;
-      output = getOutput(plength + tagLength, output, false);
-      output.set(plaintext);
-      const oPlain = output.subarray(0, -tagLength);
-      xorStream(key, nonce, oPlain, oPlain, 1);
-      const tag = computeTag(xorStream, key, nonce, oPlain, AAD);
-      output.set(tag, plength);
-      clean2(tag);
-      return output;
-    },
-    decrypt(ciphertext, output) {
-      output = getOutput(ciphertext.length - tagLength, output, false);
-      const data = ciphertext.subarray(0, -tagLength);
-      const passedTag = ciphertext.subarray(-tagLength);
-      const tag = computeTag(xorStream, key, nonce, data, AAD);
-      if (!equalBytes(passedTag, tag)) {
-        clean2(tag);
-        throw new Error("invalid tag");
+var MAX_AEAD_LENGTH = 4294967294 * 64;
+function checkAeadLength(len) {
+  if (len > MAX_AEAD_LENGTH)
+    throw new Error("arx: counter overflow");
+}
+function loadAeadKeyNonce(key, nonce, isX) {
+  if (key.length !== 32)
+    abytes3(key, 32, "arx key");
+  for (let i = 0; i < 8; i++)
+    AEAD_K[i] = i32le(key, i * 4);
+  if (isX) {
+    if (nonce.length !== 24)
+      throw new Error("arx: extended nonce must be 24 bytes");
+    for (let i = 0; i < 4; i++)
+      AEAD_I[i] = i32le(nonce, i * 4);
+    chachaCore(SIGMA32, AEAD_K, AEAD_I1, BLK_U32, AEAD_I[0]);
+    AEAD_K[0] = BLK_U32[0] - SIGMA32[0] | 0;
+    AEAD_K[1] = BLK_U32[1] - SIGMA32[1] | 0;
+    AEAD_K[2] = BLK_U32[2] - SIGMA32[2] | 0;
+    AEAD_K[3] = BLK_U32[3] - SIGMA32[3] | 0;
+    AEAD_K[4] = BLK_U32[12] - AEAD_I[0] | 0;
+    AEAD_K[5] = BLK_U32[13] - AEAD_I[1] | 0;
+    AEAD_K[6] = BLK_U32[14] - AEAD_I[2] | 0;
+    AEAD_K[7] = BLK_U32[15] - AEAD_I[3] | 0;
+    AEAD_N[0] = 0;
+    AEAD_N[1] = i32le(nonce, 16);
+    AEAD_N[2] = i32le(nonce, 20);
+  } else {
+    if (nonce.length !== 12)
+      throw new Error("arx: nonce must be 12 or 16 bytes");
+    AEAD_N[0] = i32le(nonce, 0);
+    AEAD_N[1] = i32le(nonce, 4);
+    AEAD_N[2] = i32le(nonce, 8);
+  }
+}
+function xorAeadPayload(src, dst) {
+  const len = src.length;
+  const fullBytes = len - len % 64;
+  let cnt = 1;
+  if (fullBytes > 0) {
+    if (isLE2 && ((src.byteOffset | dst.byteOffset) & 3) === 0) {
+      const d32 = u32(src);
+      const o32 = u32(dst);
+      const fullWords = fullBytes / 4;
+      for (let p = 0; p < fullWords; p += 16, cnt++) {
+        chachaCore(SIGMA32, AEAD_K, AEAD_N, BLK_U32, cnt);
+        for (let j = 0; j < 16; j++)
+          o32[p + j] = d32[p + j] ^ BLK_U32[j];
       }
-      output.set(ciphertext.subarray(0, -tagLength));
-      xorStream(key, nonce, output, output, 1);
-      clean2(tag);
-      return output;
+    } else {
+      for (let pos = 0; pos < fullBytes; pos += 64, cnt++) {
+        chachaCore(SIGMA32, AEAD_K, AEAD_N, BLK_U32, cnt);
+        if (!isLE2)
+          swap32IfBE2(BLK_U32);
+        for (let j = 0; j < 64; j++)
+          dst[pos + j] = src[pos + j] ^ BLK_U8[j];
+      }
     }
+  }
+  const rem = len - fullBytes;
+  if (rem > 0) {
+    chachaCore(SIGMA32, AEAD_K, AEAD_N, BLK_U32, cnt);
+    if (!isLE2)
+      swap32IfBE2(BLK_U32);
+    for (let j = 0; j < rem; j++)
+      dst[fullBytes + j] = src[fullBytes + j] ^ BLK_U8[j];
+  }
+}
+function absorbPadded(buf) {
+  const len = buf.length;
+  let pos = 0;
+  if (len >= 128 && isLE2) {
+    const full32 = len - len % 32;
+    if ((buf.byteOffset & 3) === 0) {
+      _polyBlocks2Way(POLY_ST, new Int32Array(buf.buffer, buf.byteOffset, full32 / 4), full32 / 4);
+      pos = full32;
+    } else {
+      for (; pos < full32; ) {
+        const take = Math.min(4096, full32 - pos);
+        CHUNK_U8.set(buf.subarray(pos, pos + take));
+        _polyBlocks2Way(POLY_ST, CHUNK_I32, take >>> 2);
+        pos += take;
+      }
+      CHUNK_I32.fill(0);
+    }
+  }
+  const full16 = len - len % 16;
+  for (; pos < full16; pos += 16) {
+    _polyStep1(POLY_ST, i32le(buf, pos), i32le(buf, pos + 4), i32le(buf, pos + 8), i32le(buf, pos + 12));
+  }
+  const rem = len - full16;
+  if (rem > 0) {
+    BLK_U32.fill(0, 0, 4);
+    for (let j = 0; j < rem; j++)
+      BLK_U8[j] = buf[full16 + j];
+    _polyStep1(POLY_ST, i32le(BLK_U8, 0), i32le(BLK_U8, 4), i32le(BLK_U8, 8), i32le(BLK_U8, 12));
+  }
+}
+function computeTag(ct, aad, tagOut, off, authKey) {
+  const aadLen = aad ? aad.length : 0;
+  const wantR2 = isLE2 && (ct.length >= 128 || aadLen >= 128);
+  if (authKey) {
+    for (let i = 0; i < 4; i++)
+      POLY_PAD[i] = i32le(authKey, 16 + i * 4) >>> 0;
+    _polyInitKey(POLY_ST, i32le(authKey, 0), i32le(authKey, 4), i32le(authKey, 8), i32le(authKey, 12), wantR2);
+  } else {
+    chachaCore(SIGMA32, AEAD_K, AEAD_N, BLK_U32, 0);
+    POLY_PAD[0] = BLK_U32[4];
+    POLY_PAD[1] = BLK_U32[5];
+    POLY_PAD[2] = BLK_U32[6];
+    POLY_PAD[3] = BLK_U32[7];
+    _polyInitKey(POLY_ST, BLK_U32[0] | 0, BLK_U32[1] | 0, BLK_U32[2] | 0, BLK_U32[3] | 0, wantR2);
+  }
+  if (aadLen > 0)
+    absorbPadded(aad);
+  if (ct.length > 0)
+    absorbPadded(ct);
+  _polyStep1(POLY_ST, aadLen | 0, Math.floor(aadLen / 4294967296) | 0, ct.length | 0, Math.floor(ct.length / 4294967296) | 0);
+  _polyFinalize(POLY_ST, POLY_PAD, tagOut, off);
+}
+function wipeAead(clearTag) {
+  AEAD_K.fill(0);
+  AEAD_N.fill(0);
+  AEAD_I.fill(0);
+  BLK_U32.fill(0);
+  POLY_ST.fill(0);
+  POLY_PAD.fill(0);
+  if (clearTag)
+    TAG_BUF.fill(0);
+}
+function pinAAD(AAD) {
+  return AAD === void 0 ? void 0 : abytes3(AAD, void 0, "AAD").subarray(0, AAD.length);
+}
+function makeAead(isX) {
+  return (key, nonce, AAD, ...extra) => {
+    _checkExtraAAD(extra, true);
+    return {
+      encrypt(plaintext, output) {
+        const aad = pinAAD(AAD);
+        const plength = plaintext.length;
+        checkAeadLength(plength);
+        const out = _getPoly1305Output(plength + 16, output, key, nonce, aad);
+        const oPlain = out.subarray(0, plength);
+        try {
+          loadAeadKeyNonce(key, nonce, isX);
+          let src = plaintext;
+          if (output && overlapBytes(plaintext, oPlain) && plaintext.byteOffset < oPlain.byteOffset) {
+            oPlain.set(plaintext);
+            src = oPlain;
+          }
+          xorAeadPayload(src, oPlain);
+          computeTag(oPlain, aad, out, plength);
+          return out;
+        } finally {
+          wipeAead(false);
+        }
+      },
+      decrypt(ciphertext, output) {
+        const aad = pinAAD(AAD);
+        const plength = ciphertext.length - 16;
+        checkAeadLength(plength);
+        const out = _getPoly1305Output(plength, output, key, nonce);
+        const data = ciphertext.subarray(0, plength);
+        const passedTag = ciphertext.subarray(plength);
+        try {
+          loadAeadKeyNonce(key, nonce, isX);
+          computeTag(data, aad, TAG_BUF, 0);
+          if (!equalBytes(passedTag, TAG_BUF))
+            throw new Error("invalid tag");
+          let src = data;
+          if (output && overlapBytes(data, out) && data.byteOffset < out.byteOffset) {
+            out.set(data);
+            src = out;
+          }
+          xorAeadPayload(src, out);
+          return out;
+        } finally {
+          wipeAead(true);
+        }
+      }
+    };
   };
-};
+}
 var chacha20poly1305 = /* @__PURE__ */ wrapCipher(
   { blockSize: 64, nonceLength: 12, tagLength: 16, withAAD: true },
-  /* @__PURE__ */ _poly1305_aead(chacha20)
+  /* @__PURE__ */ makeAead(false)
 );
 
 // node_modules/@noble/post-quantum/node_modules/@noble/hashes/utils.js
@@ -2022,20 +2251,20 @@ function ahash2(h) {
   anumber4(h.outputLen);
   anumber4(h.blockLen);
 }
-function aexists3(instance, checkFinished = true) {
+function aexists2(instance, checkFinished = true) {
   if (instance.destroyed)
     throw new Error("Hash instance has been destroyed");
   if (checkFinished && instance.finished)
     throw new Error("Hash#digest() has already been called");
 }
-function aoutput3(out, instance) {
+function aoutput2(out, instance) {
   abytes4(out, void 0, "digestInto() output");
   const min = instance.outputLen;
   if (out.length < min) {
     throw new Error('"digestInto() output" expected to be of length >=' + min);
   }
 }
-function u323(arr) {
+function u322(arr) {
   return new Uint32Array(arr.buffer, arr.byteOffset, Math.floor(arr.byteLength / 4));
 }
 function clean3(...arrays) {
@@ -2043,10 +2272,10 @@ function clean3(...arrays) {
     arrays[i].fill(0);
   }
 }
-function createView3(arr) {
+function createView2(arr) {
   return new DataView(arr.buffer, arr.byteOffset, arr.byteLength);
 }
-function rotr2(word, shift) {
+function rotr(word, shift) {
   return word << 32 - shift | word >>> shift;
 }
 var isLE3 = /* @__PURE__ */ (() => new Uint8Array(new Uint32Array([287454020]).buffer)[0] === 68)();
@@ -2121,7 +2350,7 @@ function concatBytes2(...arrays) {
   }
   return res;
 }
-function createHasher2(hashCons, info = {}) {
+function createHasher(hashCons, info = {}) {
   const hashC = (msg, opts2) => hashCons(opts2).update(msg).digest();
   const tmp = hashCons(void 0);
   hashC.outputLen = tmp.outputLen;
@@ -2143,7 +2372,7 @@ var oidNist2 = (suffix) => ({
 // node_modules/@noble/post-quantum/node_modules/@noble/curves/utils.js
 var _0n = /* @__PURE__ */ BigInt(0);
 var _1n = /* @__PURE__ */ BigInt(1);
-function abool2(value, title = "") {
+function abool3(value, title = "") {
   if (typeof value !== "boolean") {
     const prefix2 = title && `"${title}" `;
     throw new Error(prefix2 + "expected boolean, got type=" + typeof value);
@@ -2171,7 +2400,7 @@ function bytesToNumberBE(bytes) {
   return hexToNumber(bytesToHex2(bytes));
 }
 function bytesToNumberLE(bytes) {
-  return hexToNumber(bytesToHex2(copyBytes2(abytes4(bytes)).reverse()));
+  return hexToNumber(bytesToHex2(copyBytes3(abytes4(bytes)).reverse()));
 }
 function numberToBytesBE(n, len) {
   anumber4(len);
@@ -2184,7 +2413,7 @@ function numberToBytesBE(n, len) {
 function numberToBytesLE(n, len) {
   return numberToBytesBE(n, len).reverse();
 }
-function copyBytes2(bytes) {
+function copyBytes3(bytes) {
   return Uint8Array.from(bytes);
 }
 function asciiToBytes(ascii) {
@@ -2939,13 +3168,13 @@ function montgomery(curveDef) {
     return numberToBytesLE(modP(u), fieldLen);
   }
   function decodeU(u) {
-    const _u = copyBytes2(abytes4(u, fieldLen, "uCoordinate"));
+    const _u = copyBytes3(abytes4(u, fieldLen, "uCoordinate"));
     if (is25519)
       _u[31] &= 127;
     return modP(bytesToNumberLE(_u));
   }
   function decodeScalar(scalar) {
-    return bytesToNumberLE(adjustScalarBytes3(copyBytes2(abytes4(scalar, fieldLen, "scalar"))));
+    return bytesToNumberLE(adjustScalarBytes3(copyBytes3(abytes4(scalar, fieldLen, "scalar"))));
   }
   function scalarMult2(scalar, u) {
     const pu = montgomeryLadder(decodeU(u), decodeScalar(scalar));
@@ -3052,12 +3281,12 @@ var _HMAC2 = class {
     clean3(pad);
   }
   update(buf) {
-    aexists3(this);
+    aexists2(this);
     this.iHash.update(buf);
     return this;
   }
   digestInto(out) {
-    aexists3(this);
+    aexists2(this);
     abytes4(out, this.outputLen, "output");
     this.finished = true;
     this.iHash.digestInto(out);
@@ -3124,8 +3353,8 @@ function validateSigOpts(opts2, def) {
   for (let optName of Object.keys(def)) {
     optsn[optName] = opts2[optName] === void 0 ? def[optName] : opts2[optName];
   }
-  abool2(optsn.lowS, "lowS");
-  abool2(optsn.prehash, "prehash");
+  abool3(optsn.lowS, "lowS");
+  abool3(optsn.prehash, "prehash");
   if (optsn.format !== void 0)
     validateSigFormat(optsn.format);
   return optsn;
@@ -3267,7 +3496,7 @@ function weierstrass(params, extraOpts = {}) {
   function pointToBytes(_c, point, isCompressed) {
     const { x, y } = point.toAffine();
     const bx = Fp.toBytes(x);
-    abool2(isCompressed, "isCompressed");
+    abool3(isCompressed, "isCompressed");
     if (isCompressed) {
       assertCompressionIsSupported();
       const hasEvenY = !Fp.isOdd(y);
@@ -3648,7 +3877,7 @@ function weierstrass(params, extraOpts = {}) {
       return this.multiplyUnsafe(cofactor).is0();
     }
     toBytes(isCompressed = true) {
-      abool2(isCompressed, "isCompressed");
+      abool3(isCompressed, "isCompressed");
       this.assertValidity();
       return encodePoint(Point, this, isCompressed);
     }
@@ -3967,10 +4196,10 @@ function ecdsa(Point, hash, ecdsaOpts = {}) {
 }
 
 // node_modules/@noble/post-quantum/node_modules/@noble/hashes/_md.js
-function Chi2(a, b, c) {
+function Chi(a, b, c) {
   return a & b ^ ~a & c;
 }
-function Maj2(a, b, c) {
+function Maj(a, b, c) {
   return a & b ^ a & c ^ b & c;
 }
 var HashMD2 = class {
@@ -3991,17 +4220,17 @@ var HashMD2 = class {
     this.padOffset = padOffset;
     this.isLE = isLE4;
     this.buffer = new Uint8Array(blockLen);
-    this.view = createView3(this.buffer);
+    this.view = createView2(this.buffer);
   }
   update(data) {
-    aexists3(this);
+    aexists2(this);
     abytes4(data);
     const { view, buffer, blockLen } = this;
     const len = data.length;
     for (let pos = 0; pos < len; ) {
       const take = Math.min(blockLen - this.pos, len - pos);
       if (take === blockLen) {
-        const dataView = createView3(data);
+        const dataView = createView2(data);
         for (; blockLen <= len - pos; pos += blockLen)
           this.process(dataView, pos);
         continue;
@@ -4019,8 +4248,8 @@ var HashMD2 = class {
     return this;
   }
   digestInto(out) {
-    aexists3(this);
-    aoutput3(out, this);
+    aexists2(this);
+    aoutput2(out, this);
     this.finished = true;
     const { buffer, view, blockLen, isLE: isLE4 } = this;
     let { pos } = this;
@@ -4034,7 +4263,7 @@ var HashMD2 = class {
       buffer[i] = 0;
     view.setBigUint64(blockLen - 8, BigInt(this.length * 8), isLE4);
     this.process(view, 0);
-    const oview = createView3(out);
+    const oview = createView2(out);
     const len = this.outputLen;
     if (len % 4)
       throw new Error("_sha2: outputLen must be aligned to 32bit");
@@ -4229,16 +4458,16 @@ var SHA2_32B2 = class extends HashMD2 {
     for (let i = 16; i < 64; i++) {
       const W15 = SHA256_W2[i - 15];
       const W2 = SHA256_W2[i - 2];
-      const s0 = rotr2(W15, 7) ^ rotr2(W15, 18) ^ W15 >>> 3;
-      const s1 = rotr2(W2, 17) ^ rotr2(W2, 19) ^ W2 >>> 10;
+      const s0 = rotr(W15, 7) ^ rotr(W15, 18) ^ W15 >>> 3;
+      const s1 = rotr(W2, 17) ^ rotr(W2, 19) ^ W2 >>> 10;
       SHA256_W2[i] = s1 + SHA256_W2[i - 7] + s0 + SHA256_W2[i - 16] | 0;
     }
     let { A, B, C, D, E, F: F2, G, H } = this;
     for (let i = 0; i < 64; i++) {
-      const sigma1 = rotr2(E, 6) ^ rotr2(E, 11) ^ rotr2(E, 25);
-      const T1 = H + sigma1 + Chi2(E, F2, G) + SHA256_K2[i] + SHA256_W2[i] | 0;
-      const sigma0 = rotr2(A, 2) ^ rotr2(A, 13) ^ rotr2(A, 22);
-      const T2 = sigma0 + Maj2(A, B, C) | 0;
+      const sigma1 = rotr(E, 6) ^ rotr(E, 11) ^ rotr(E, 25);
+      const T1 = H + sigma1 + Chi(E, F2, G) + SHA256_K2[i] + SHA256_W2[i] | 0;
+      const sigma0 = rotr(A, 2) ^ rotr(A, 13) ^ rotr(A, 22);
+      const T2 = sigma0 + Maj(A, B, C) | 0;
       H = G;
       G = F2;
       F2 = E;
@@ -4483,11 +4712,11 @@ var _SHA384 = class extends SHA2_64B {
     super(48);
   }
 };
-var sha2562 = /* @__PURE__ */ createHasher2(
+var sha2562 = /* @__PURE__ */ createHasher(
   () => new _SHA2562(),
   /* @__PURE__ */ oidNist2(1)
 );
-var sha384 = /* @__PURE__ */ createHasher2(
+var sha384 = /* @__PURE__ */ createHasher(
   () => new _SHA384(),
   /* @__PURE__ */ oidNist2(2)
 );
@@ -4685,7 +4914,7 @@ var Keccak = class _Keccak {
     if (!(0 < blockLen && blockLen < 200))
       throw new Error("only keccak-f1600 function is supported");
     this.state = new Uint8Array(200);
-    this.state32 = u323(this.state);
+    this.state32 = u322(this.state);
   }
   clone() {
     return this._cloneInto();
@@ -4698,7 +4927,7 @@ var Keccak = class _Keccak {
     this.pos = 0;
   }
   update(data) {
-    aexists3(this);
+    aexists2(this);
     abytes4(data);
     const { blockLen, state } = this;
     const len = data.length;
@@ -4723,7 +4952,7 @@ var Keccak = class _Keccak {
     this.keccak();
   }
   writeInto(out) {
-    aexists3(this, false);
+    aexists2(this, false);
     abytes4(out);
     this.finish();
     const bufferOut = this.state;
@@ -4748,7 +4977,7 @@ var Keccak = class _Keccak {
     return this.xofInto(new Uint8Array(bytes));
   }
   digestInto(out) {
-    aoutput3(out, this);
+    aoutput2(out, this);
     if (this.finished)
       throw new Error("digest() was already called");
     this.writeInto(out);
@@ -4777,7 +5006,7 @@ var Keccak = class _Keccak {
     return to;
   }
 };
-var genKeccak = (suffix, blockLen, outputLen, info = {}) => createHasher2(() => new Keccak(blockLen, suffix, outputLen), info);
+var genKeccak = (suffix, blockLen, outputLen, info = {}) => createHasher(() => new Keccak(blockLen, suffix, outputLen), info);
 var sha3_256 = /* @__PURE__ */ genKeccak(
   6,
   136,
@@ -4790,7 +5019,7 @@ var sha3_512 = /* @__PURE__ */ genKeccak(
   64,
   /* @__PURE__ */ oidNist2(10)
 );
-var genShake = (suffix, blockLen, outputLen, info = {}) => createHasher2((opts2 = {}) => new Keccak(blockLen, suffix, opts2.dkLen === void 0 ? outputLen : opts2.dkLen, true), info);
+var genShake = (suffix, blockLen, outputLen, info = {}) => createHasher((opts2 = {}) => new Keccak(blockLen, suffix, opts2.dkLen === void 0 ? outputLen : opts2.dkLen, true), info);
 var shake128 = /* @__PURE__ */ genShake(31, 168, 16, /* @__PURE__ */ oidNist2(11));
 var shake256 = /* @__PURE__ */ genShake(31, 136, 32, /* @__PURE__ */ oidNist2(12));
 
@@ -4885,7 +5114,7 @@ function equalBytes2(a, b) {
     diff |= a[i] ^ b[i];
   return diff === 0;
 }
-function copyBytes3(bytes) {
+function copyBytes4(bytes) {
   return Uint8Array.from(bytes);
 }
 function splitCoder(label2, ...lengths) {
@@ -5143,7 +5372,7 @@ function SampleNTT(xof) {
 function sampleCBD(PRF, seed, nonce, eta) {
   const buf = PRF(eta * N / 4, seed, nonce);
   const r = new Uint16Array(N);
-  const b32 = u323(buf);
+  const b32 = u322(buf);
   let len = 0;
   for (let i = 0, p = 0, bb = 0, t0 = 0; i < b32.length; i++) {
     let b = b32[i];
@@ -5281,7 +5510,7 @@ function createKyber(opts2) {
       abytes4(publicKey, lengths.publicKey, "publicKey");
       abytes4(msg, msgLen, "message");
       const eke = publicKey.subarray(0, 384 * opts2.K);
-      const ek = KPKESecretCoder.encode(KPKESecretCoder.decode(copyBytes3(eke)));
+      const ek = KPKESecretCoder.encode(KPKESecretCoder.decode(copyBytes4(eke)));
       if (!equalBytes2(ek, eke)) {
         cleanBytes(ek);
         throw new Error("ML-KEM.encapsulate: wrong publicKey modulus");
@@ -5571,10 +5800,26 @@ function astring(value, title = "") {
   }
   return value;
 }
-function aobject3(value, title = "object") {
-  if (value === null || typeof value !== "object" || Array.isArray(value))
+function aobject2(value, title = "object") {
+  if (value === null || typeof value !== "object" || Array.isArray(value) || ArrayBuffer.isView(value) || Object.prototype.toString.call(value) !== "[object Object]")
     throw new TypeError(title === "object" ? "expected valid options object" : `"${title}" expected object, got type=${typeof value}`);
   return value;
+}
+var hasOwn2 = (o, k) => Object.prototype.hasOwnProperty.call(o, k);
+function _getOwnOption(options, key) {
+  const o = options;
+  if (hasOwn2(o, key))
+    return options[key];
+  if (!(key in o))
+    return void 0;
+  for (let p = Object.getPrototypeOf(o); p !== null; p = Object.getPrototypeOf(p)) {
+    if (!hasOwn2(p, key))
+      continue;
+    if (p === Object.prototype)
+      return void 0;
+    throw new TypeError(`param "${String(key)}" is invalid: expected own property`);
+  }
+  return void 0;
 }
 function afunction(value, title) {
   if (typeof value !== "function")
@@ -5589,7 +5834,7 @@ var randomBytes5 = (bytesLength) => randomBytes(bytesLength);
 var _0n7 = /* @__PURE__ */ BigInt(0);
 var _1n8 = /* @__PURE__ */ BigInt(1);
 var atitle3 = (title) => title ? `"${title}" ` : "";
-function abool3(value, title = "") {
+function abool4(value, title = "") {
   if (typeof value !== "boolean")
     throw new TypeError(atitle3(title) + "expected boolean, got type=" + typeof value);
   return value;
@@ -5625,7 +5870,7 @@ function bytesToNumberBE2(bytes) {
   return hexToNumber2(bytesToHex(bytes));
 }
 function bytesToNumberLE2(bytes) {
-  return hexToNumber2(bytesToHex(copyBytes4(abytes(bytes)).reverse()));
+  return hexToNumber2(bytesToHex(copyBytes5(abytes(bytes)).reverse()));
 }
 function numberToBytesBE2(n, len) {
   anumber(len);
@@ -5641,7 +5886,7 @@ function numberToBytesBE2(n, len) {
 function numberToBytesLE2(n, len) {
   return numberToBytesBE2(n, len).reverse();
 }
-function copyBytes4(bytes) {
+function copyBytes5(bytes) {
   return Uint8Array.from(abytes5(bytes));
 }
 function isPosBig2(n) {
@@ -5660,7 +5905,7 @@ function bitLen2(n) {
   return n === _0n7 ? 0 : n.toString(2).length;
 }
 var bitMask2 = (n) => {
-  asafenumber(n, "n");
+  anumber5(n, "n");
   return (_1n8 << BigInt(n)) - _1n8;
 };
 function createHmacDrbg2(hashLen, qByteLen, hmacFn) {
@@ -5715,14 +5960,20 @@ function createHmacDrbg2(hashLen, qByteLen, hmacFn) {
   return genUntil;
 }
 function validateObject2(object, fields = {}, optFields = {}, title = "object") {
-  aobject3(object, title);
-  aobject3(fields, "fields");
-  aobject3(optFields, "optFields");
+  aobject2(object, title);
+  aobject2(fields, "fields");
+  aobject2(optFields, "optFields");
   function checkField(fieldName, expectedType, isOpt) {
     const label2 = title === "object" ? `param "${String(fieldName)}"` : `"${title}.${String(fieldName)}"`;
-    const val = object[fieldName];
-    if (!Object.hasOwn(object, fieldName) && (isOpt ? val !== void 0 : expectedType !== "function")) {
-      throw new TypeError(`${label2} is invalid: expected own property`);
+    let val;
+    if (!isOpt && expectedType === "function") {
+      val = object[fieldName];
+    } else {
+      try {
+        val = _getOwnOption(object, fieldName);
+      } catch {
+        throw new TypeError(`${label2} is invalid: expected own property`);
+      }
     }
     if (isOpt && val === void 0)
       return;
@@ -5974,7 +6225,7 @@ var FIELD_FIELDS2 = [
   "sqrN"
 ];
 function validateField2(field) {
-  aobject3(field, "field");
+  aobject2(field, "field");
   if (typeof field.ORDER !== "bigint")
     throw new TypeError('param "ORDER" is invalid: expected bigint, got ' + typeof field.ORDER);
   asafenumber(field.BYTES, "BYTES");
@@ -5990,7 +6241,7 @@ function validateField2(field) {
 function FpInvertBatch2(Fp, nums, passZero = false) {
   validateField2(Fp);
   aarray(nums, "nums");
-  abool3(passZero, "passZero");
+  abool4(passZero, "passZero");
   const F2 = Fp;
   const inverted = new Array(nums.length).fill(passZero ? F2.ZERO : void 0);
   const multipliedAcc = nums.reduce((acc, num, i) => {
@@ -6050,18 +6301,28 @@ var _Field2 = class {
       throw new Error("invalid field: expected ORDER > 1, got " + ORDER);
     let _nbitLength = void 0;
     this.isLE = false;
-    if (opts2 != null && typeof opts2 === "object") {
-      if (typeof opts2.BITS === "number")
-        _nbitLength = opts2.BITS;
-      if (typeof opts2.sqrt === "function")
-        Object.defineProperty(this, "sqrt", { value: opts2.sqrt, enumerable: true });
-      if (typeof opts2.isLE === "boolean")
-        this.isLE = opts2.isLE;
-      if (opts2.allowedLengths)
-        this._lengths = Object.freeze(opts2.allowedLengths.slice());
-      if (typeof opts2.modFromBytes === "boolean")
-        this._mod = opts2.modFromBytes;
-    }
+    validateObject2(opts2, {}, {
+      BITS: "number",
+      sqrt: "function",
+      isLE: "boolean",
+      allowedLengths: "object",
+      modFromBytes: "boolean"
+    });
+    const BITS = _getOwnOption(opts2, "BITS");
+    const sqrt = _getOwnOption(opts2, "sqrt");
+    const isLE4 = _getOwnOption(opts2, "isLE");
+    const allowedLengths = _getOwnOption(opts2, "allowedLengths");
+    const modFromBytes = _getOwnOption(opts2, "modFromBytes");
+    if (typeof BITS === "number")
+      _nbitLength = BITS;
+    if (typeof sqrt === "function")
+      Object.defineProperty(this, "sqrt", { value: sqrt, enumerable: true });
+    if (typeof isLE4 === "boolean")
+      this.isLE = isLE4;
+    if (allowedLengths)
+      this._lengths = Object.freeze(allowedLengths.slice());
+    if (typeof modFromBytes === "boolean")
+      this._mod = modFromBytes;
     const { nBitLength, nByteLength } = nLength2(ORDER, _nbitLength);
     if (nByteLength > 2048)
       throw new Error("invalid field: expected ORDER of <= 2048 bytes");
@@ -6139,6 +6400,7 @@ var _Field2 = class {
   }
   fromBytes(bytes, skipValidation = false) {
     abytes5(bytes);
+    abool4(skipValidation, "skipValidation");
     const { _lengths: allowedLengths, BYTES, isLE: isLE4, ORDER, _mod: modFromBytes } = this;
     if (allowedLengths) {
       if (bytes.length < 1 || !allowedLengths.includes(bytes.length) || bytes.length > BYTES) {
@@ -6166,7 +6428,7 @@ var _Field2 = class {
   // We can't move this out because Fp6, Fp12 implement it
   // and it's unclear what to return in there.
   cmov(a, b, condition) {
-    abool3(condition, "condition");
+    abool4(condition, "condition");
     return condition ? b : a;
   }
 };
@@ -6188,6 +6450,7 @@ function getMinHashLength2(fieldOrder) {
 }
 function mapHashToField2(key, fieldOrder, isLE4 = false) {
   abytes5(key);
+  abool4(isLE4, "isLE");
   const len = key.length;
   const fieldLen = getFieldBytesLength2(fieldOrder);
   const minLen = Math.max(getMinHashLength2(fieldOrder), 16);
@@ -6213,8 +6476,8 @@ function validatePointCons(Point) {
   afunction(pc.fromAffine, "Point.fromAffine");
   afunction(pc.fromBytes, "Point.fromBytes");
   afunction(pc.fromHex, "Point.fromHex");
-  aobject3(pc.BASE, "Point.BASE");
-  aobject3(pc.ZERO, "Point.ZERO");
+  aobject2(pc.BASE, "Point.BASE");
+  aobject2(pc.ZERO, "Point.ZERO");
   validateField2(pc.Fp);
   validateField2(pc.Fn);
 }
@@ -6225,13 +6488,14 @@ function normalizeZ2(c, points) {
   return points.map((p, i) => c.fromAffine(p.toAffine(invertedZs[i])));
 }
 function validateW2(W, bits, min = 1) {
-  if (!Number.isSafeInteger(W) || W < min || W > bits)
-    throw new Error("invalid window size, expected [" + min + ".." + bits + "], got W=" + W);
+  anumber5(W, "windowSize");
+  if (W < min || W > bits)
+    throw new RangeError("invalid window size, expected [" + min + ".." + bits + "], got W=" + W);
 }
 function validateTableBytes(numPoints, fpBytes) {
   const bytes = numPoints * (4 * fpBytes + 128);
   if (bytes > TABLE_BYTES_MAX)
-    throw new Error("invalid window size: table would need ~" + Math.ceil(bytes / 2 ** 20) + " MiB, max " + TABLE_BYTES_MAX / 2 ** 20 + " MiB");
+    throw new RangeError("invalid window size: table would need ~" + Math.ceil(bytes / 2 ** 20) + " MiB, max " + TABLE_BYTES_MAX / 2 ** 20 + " MiB");
 }
 function probeRandomBytes(randomBytes6, length) {
   if (randomBytes6 === void 0)
@@ -6536,7 +6800,7 @@ var ScalarMultiplier = class {
 function mulAddUnsafe(c, points, scalars, allowOversized = false) {
   validatePointCons(c);
   validateMSMPoints(points, c);
-  abool3(allowOversized, "allowOversized");
+  abool4(allowOversized, "allowOversized");
   validateMSMScalars(scalars, c.Fn, allowOversized ? c.Fn.ORDER ** _4n4 : void 0);
   if (points.length !== scalars.length)
     throw new Error("arrays of points and scalars must have equal length");
@@ -6562,20 +6826,25 @@ function createCurveFields2(type, CURVE, curveOpts = {}, FpFnLE) {
   if (!CURVE || typeof CURVE !== "object")
     throw new Error(`expected valid ${type} CURVE object`);
   validateObject2(curveOpts);
+  const _b = type === "weierstrass" ? "b" : "d";
+  const own = {};
+  for (const p of ["p", "n", "h", "Gx", "Gy", "a", _b]) {
+    const val = _getOwnOption(CURVE, p);
+    if (val !== void 0)
+      own[p] = val;
+  }
   for (const p of ["p", "n", "h"]) {
-    const val = CURVE[p];
+    const val = own[p];
     if (!(isPosBig2(val) && val !== _0n9))
       throw new Error(`CURVE.${p} must be positive bigint`);
   }
-  const Fp = createField2(CURVE.p, curveOpts.Fp, FpFnLE);
-  const Fn = createField2(CURVE.n, curveOpts.Fn, FpFnLE);
-  const _b = type === "weierstrass" ? "b" : "d";
-  const params = ["Gx", "Gy", "a", _b];
-  for (const p of params) {
-    if (!Fp.isValid(CURVE[p]))
+  const Fp = createField2(own.p, _getOwnOption(curveOpts, "Fp"), FpFnLE);
+  const Fn = createField2(own.n, _getOwnOption(curveOpts, "Fn"), FpFnLE);
+  for (const p of ["Gx", "Gy", "a", _b]) {
+    if (!Fp.isValid(own[p]))
       throw new Error(`CURVE.${p} must be valid field element of CURVE.Fp`);
   }
-  CURVE = Object.freeze(Object.assign({}, CURVE));
+  CURVE = Object.freeze({ ...CURVE, ...own });
   return { CURVE, Fp, Fn };
 }
 function createKeygen2(randomSecretKey, getPublicKey) {
@@ -6681,7 +6950,7 @@ var _DER = {
   toSig(bytes, maxScalarBytes) {
     const { Err: E, _int: int, _tlv: tlv } = _DER;
     if (maxScalarBytes !== void 0) {
-      asafenumber(maxScalarBytes, "maxScalarBytes");
+      anumber5(maxScalarBytes, "maxScalarBytes");
       if (maxScalarBytes < 1)
         throw new E("invalid signature: maxScalarBytes must be positive");
     }
@@ -6734,18 +7003,21 @@ function _splitEndoScalar2(k, basis, n) {
   return { k1neg, k1, k2neg, k2 };
 }
 function validateSigFormat2(format) {
+  if (typeof format !== "string")
+    throw new TypeError("Signature format must be a string, got type=" + typeof format);
   if (!["compact", "recovered", "der"].includes(format))
-    throw new Error('Signature format must be "compact", "recovered", or "der"');
+    throw new RangeError('Signature format must be "compact", "recovered", or "der"');
   return format;
 }
 function validateSigOpts2(opts2, def) {
   validateObject2(opts2);
   const optsn = {};
   for (let optName of Object.keys(def)) {
-    optsn[optName] = opts2[optName] === void 0 ? def[optName] : opts2[optName];
+    const value = _getOwnOption(opts2, optName);
+    optsn[optName] = value === void 0 ? def[optName] : value;
   }
-  abool3(optsn.lowS, "lowS");
-  abool3(optsn.prehash, "prehash");
+  abool4(optsn.lowS, "lowS");
+  abool4(optsn.prehash, "prehash");
   if (optsn.format !== void 0)
     validateSigFormat2(optsn.format);
   return optsn;
@@ -6770,17 +7042,22 @@ function weierstrass2(params, extraOpts = {}) {
     endo: "object",
     randomBytes: "function"
   });
-  const { endo: endoOpts, allowInfinityPoint, clearCofactor, isTorsionFree, fromBytes, toBytes } = extraOpts;
-  const randomBytes6 = extraOpts.randomBytes === void 0 ? randomBytes5 : extraOpts.randomBytes;
+  const endoOpts = _getOwnOption(extraOpts, "endo");
+  const allowInfinityPoint = _getOwnOption(extraOpts, "allowInfinityPoint");
+  const clearCofactor = _getOwnOption(extraOpts, "clearCofactor");
+  const isTorsionFree = _getOwnOption(extraOpts, "isTorsionFree");
+  const fromBytes = _getOwnOption(extraOpts, "fromBytes");
+  const toBytes = _getOwnOption(extraOpts, "toBytes");
+  const randomBytes6 = _getOwnOption(extraOpts, "randomBytes") ?? randomBytes5;
+  let endo;
   if (endoOpts) {
-    if (!Fp.is0(CURVE.a) || typeof endoOpts.beta !== "bigint" || !Array.isArray(endoOpts.basises)) {
+    const beta = _getOwnOption(endoOpts, "beta");
+    const basises = _getOwnOption(endoOpts, "basises");
+    if (!Fp.is0(CURVE.a) || typeof beta !== "bigint" || !Array.isArray(basises)) {
       throw new Error('invalid endo: expected "beta": bigint and "basises": array');
     }
+    endo = { beta, basises: basises.map((basis) => [...basis]) };
   }
-  const endo = endoOpts ? {
-    beta: endoOpts.beta,
-    basises: endoOpts.basises.map((basis) => [...basis])
-  } : void 0;
   const lengths = getWLengths2(Fp, Fn);
   function assertCompressionIsSupported() {
     if (!Fp.isOdd)
@@ -6789,12 +7066,12 @@ function weierstrass2(params, extraOpts = {}) {
   function pointToBytes(_c, point, isCompressed) {
     if (point.is0()) {
       if (!allowInfinityPoint)
-        throw new Error("bad point: ZERO");
+        throw new RangeError("bad point: ZERO");
       return Uint8Array.of(0);
     }
     const { x, y } = point.toAffine();
     const bx = Fp.toBytes(x);
-    abool3(isCompressed, "isCompressed");
+    abool4(isCompressed, "isCompressed");
     if (isCompressed) {
       assertCompressionIsSupported();
       const hasEvenY = !Fp.isOdd(y);
@@ -6814,15 +7091,17 @@ function weierstrass2(params, extraOpts = {}) {
     if (length === comp && (head === 2 || head === 3)) {
       const x = Fp.fromBytes(tail);
       if (!Fp.isValid(x))
-        throw new Error("bad point: is not on curve, wrong x");
+        throw new RangeError("bad point: is not on curve, wrong x");
       const y2 = weierstrassEquation(x);
       let y;
       try {
         y = Fp.sqrt(y2);
       } catch (sqrtError) {
         const err = sqrtError instanceof Error ? ": " + sqrtError.message : "";
-        throw new Error("bad point: is not on curve, sqrt error" + err);
+        throw new RangeError("bad point: is not on curve, sqrt error" + err);
       }
+      if (Fp.is0(y))
+        throw new RangeError("bad point: y=0");
       assertCompressionIsSupported();
       const evenY = Fp.isOdd(y);
       const evenH = (head & 1) === 1;
@@ -6834,16 +7113,20 @@ function weierstrass2(params, extraOpts = {}) {
       const x = Fp.fromBytes(tail.subarray(0, L));
       const y = Fp.fromBytes(tail.subarray(L, L * 2));
       if (!isValidXY(x, y))
-        throw new Error("bad point: is not on curve");
+        throw new RangeError("bad point: is not on curve");
+      if (Fp.is0(y))
+        throw new RangeError("bad point: y=0");
       return { x, y };
     } else {
-      throw new Error(`bad point: got length ${length}, expected compressed=${comp} or uncompressed=${uncomp}`);
+      throw new RangeError(`bad point: got length ${length}, expected compressed=${comp} or uncompressed=${uncomp}`);
     }
   }
   const encodePoint = toBytes === void 0 ? pointToBytes : toBytes;
   const decodePoint = fromBytes === void 0 ? pointFromBytes : fromBytes;
   const b3 = Fp.mul(CURVE.b, _3n5);
   const mulA = Fp.is0(CURVE.a) ? (_) => Fp.ZERO : (x) => Fp.mul(CURVE.a, x);
+  const isAm3 = Fp.eql(CURVE.a, Fp.neg(Fp.mul(Fp.ONE, _3n5)));
+  const B = CURVE.b;
   function weierstrassEquation(x) {
     const x2 = Fp.sqr(x);
     const x3 = Fp.mul(x2, x);
@@ -6862,7 +7145,7 @@ function weierstrass2(params, extraOpts = {}) {
     throw new Error("bad curve params: a or b");
   function acoord(title, n, banZero = false) {
     if (!Fp.isValid(n) || banZero && Fp.is0(n))
-      throw new Error(`bad point coordinate ${title}`);
+      throw new RangeError(`bad point coordinate ${title}`);
     return typeof n === "object" && n !== null ? Fp.create(n) : n;
   }
   function aprjpoint(other) {
@@ -6935,6 +7218,7 @@ function weierstrass2(params, extraOpts = {}) {
      * @param isLazy - true will defer table computation until the first multiplication
      */
     precompute(windowSize = 6, isLazy = true) {
+      abool4(isLazy, "isLazy");
       wnaf.setWindowSize(this, windowSize);
       if (!isLazy)
         this.multiply(_3n5);
@@ -6945,19 +7229,21 @@ function weierstrass2(params, extraOpts = {}) {
     assertValidity() {
       const p = this;
       if (p.is0()) {
-        if (allowInfinityPoint && Fp.is0(p.X) && Fp.eql(p.Y, Fp.ONE) && Fp.is0(p.Z))
+        if (allowInfinityPoint && Fp.is0(p.X) && Fp.is0(p.Z))
           return;
-        throw new Error("bad point: ZERO");
+        throw new RangeError("bad point: ZERO");
       }
       if (validityCache.has(p))
         return;
-      const { x, y } = p.toAffine();
-      if (!Fp.isValid(x) || !Fp.isValid(y))
-        throw new Error("bad point: x or y not field elements");
-      if (!isValidXY(x, y))
-        throw new Error("bad point: equation left != right");
+      const { X, Y, Z } = p;
+      const Z2 = Fp.sqr(Z);
+      const left = Fp.mul(Fp.sqr(Y), Z);
+      const X3 = Fp.mul(Fp.sqr(X), X);
+      const right = Fp.add(Fp.add(X3, mulA(Fp.mul(X, Z2))), Fp.mul(CURVE.b, Fp.mul(Z2, Z)));
+      if (!Fp.eql(left, right))
+        throw new RangeError("bad point: equation left != right");
       if (!p.isTorsionFree())
-        throw new Error("bad point: not in prime-order subgroup");
+        throw new RangeError("bad point: not in prime-order subgroup");
       validityCache.add(p);
     }
     hasEvenY() {
@@ -6985,6 +7271,41 @@ function weierstrass2(params, extraOpts = {}) {
     // Cost: 8M + 3S + 3*a + 2*b3 + 15add.
     double() {
       const { X: X1, Y: Y1, Z: Z1 } = this;
+      if (isAm3) {
+        let t02 = Fp.sqr(X1), t12 = Fp.sqr(Y1), t22 = Fp.sqr(Z1);
+        let t32 = Fp.mul(X1, Y1);
+        t32 = Fp.addN(t32, t32);
+        let Z32 = Fp.mul(X1, Z1);
+        Z32 = Fp.addN(Z32, Z32);
+        let Y32 = Fp.mul(B, t22);
+        Y32 = Fp.subN(Y32, Z32);
+        let X32 = Fp.addN(Y32, Y32);
+        Y32 = Fp.addN(X32, Y32);
+        X32 = Fp.subN(t12, Y32);
+        Y32 = Fp.addN(t12, Y32);
+        Y32 = Fp.mul(X32, Y32);
+        X32 = Fp.mul(X32, t32);
+        t32 = Fp.addN(t22, t22);
+        t22 = Fp.addN(t22, t32);
+        Z32 = Fp.mul(B, Z32);
+        Z32 = Fp.subN(Z32, t22);
+        Z32 = Fp.subN(Z32, t02);
+        t32 = Fp.addN(Z32, Z32);
+        Z32 = Fp.addN(Z32, t32);
+        t32 = Fp.addN(t02, t02);
+        t02 = Fp.addN(t32, t02);
+        t02 = Fp.subN(t02, t22);
+        t02 = Fp.mul(t02, Z32);
+        Y32 = Fp.add(Y32, t02);
+        t02 = Fp.mul(Y1, Z1);
+        t02 = Fp.addN(t02, t02);
+        Z32 = Fp.mul(t02, Z32);
+        X32 = Fp.sub(X32, Z32);
+        Z32 = Fp.mul(t02, t12);
+        Z32 = Fp.add(Z32, Z32);
+        Z32 = Fp.add(Z32, Z32);
+        return new Point(X32, Y32, Z32);
+      }
       let X3 = Fp.ZERO, Y3 = Fp.ZERO, Z3 = Fp.ZERO;
       let t0 = Fp.mul(X1, X1);
       let t1 = Fp.mul(Y1, Y1);
@@ -7027,6 +7348,50 @@ function weierstrass2(params, extraOpts = {}) {
       aprjpoint(other);
       const { X: X1, Y: Y1, Z: Z1 } = this;
       const { X: X2, Y: Y2, Z: Z2 } = other;
+      if (isAm3) {
+        let t02 = Fp.mul(X1, X2), t12 = Fp.mul(Y1, Y2), t22 = Fp.mul(Z1, Z2);
+        let t32 = Fp.addN(X1, Y1);
+        let t42 = Fp.addN(X2, Y2);
+        t32 = Fp.mul(t32, t42);
+        t42 = Fp.addN(t02, t12);
+        t32 = Fp.subN(t32, t42);
+        t42 = Fp.addN(Y1, Z1);
+        let X32 = Fp.addN(Y2, Z2);
+        t42 = Fp.mul(t42, X32);
+        X32 = Fp.addN(t12, t22);
+        t42 = Fp.subN(t42, X32);
+        X32 = Fp.addN(X1, Z1);
+        let Y32 = Fp.addN(X2, Z2);
+        X32 = Fp.mul(X32, Y32);
+        Y32 = Fp.addN(t02, t22);
+        Y32 = Fp.subN(X32, Y32);
+        let Z32 = Fp.mul(B, t22);
+        X32 = Fp.subN(Y32, Z32);
+        Z32 = Fp.addN(X32, X32);
+        X32 = Fp.addN(X32, Z32);
+        Z32 = Fp.subN(t12, X32);
+        X32 = Fp.addN(t12, X32);
+        Y32 = Fp.mul(B, Y32);
+        t12 = Fp.addN(t22, t22);
+        t22 = Fp.addN(t12, t22);
+        Y32 = Fp.subN(Y32, t22);
+        Y32 = Fp.subN(Y32, t02);
+        t12 = Fp.addN(Y32, Y32);
+        Y32 = Fp.addN(t12, Y32);
+        t12 = Fp.addN(t02, t02);
+        t02 = Fp.addN(t12, t02);
+        t02 = Fp.subN(t02, t22);
+        t12 = Fp.mul(t42, Y32);
+        t22 = Fp.mul(t02, Y32);
+        Y32 = Fp.mul(X32, Z32);
+        Y32 = Fp.add(Y32, t22);
+        X32 = Fp.mul(t32, X32);
+        X32 = Fp.sub(X32, t12);
+        Z32 = Fp.mul(t42, Z32);
+        t12 = Fp.mul(t32, t02);
+        Z32 = Fp.add(Z32, t12);
+        return new Point(X32, Y32, Z32);
+      }
       let X3 = Fp.ZERO, Y3 = Fp.ZERO, Z3 = Fp.ZERO;
       let t0 = Fp.mul(X1, X2);
       let t1 = Fp.mul(Y1, Y2);
@@ -7168,7 +7533,7 @@ function weierstrass2(params, extraOpts = {}) {
         return this;
       if (clearCofactor)
         return clearCofactor(Point, this);
-      return this.multiplyUnsafe(cofactor);
+      return cofactor < Fn.ORDER ? this.multiplyUnsafe(cofactor) : wnaf.mulUnsafe(this, cofactor, normalize);
     }
     isSmallOrder() {
       if (cofactor === _1n11)
@@ -7176,7 +7541,7 @@ function weierstrass2(params, extraOpts = {}) {
       return this.clearCofactor().is0();
     }
     toBytes(isCompressed = true) {
-      abool3(isCompressed, "isCompressed");
+      abool4(isCompressed, "isCompressed");
       this.assertValidity();
       return encodePoint(Point, this, isCompressed);
     }
@@ -7211,8 +7576,9 @@ function getWLengths2(Fp, Fn) {
 }
 function ecdh2(Point, ecdhOpts = {}) {
   validatePointCons(Point);
+  validateObject2(ecdhOpts, {}, { randomBytes: "function" });
   const { Fn } = Point;
-  const randomBytes_ = ecdhOpts.randomBytes === void 0 ? randomBytes5 : ecdhOpts.randomBytes;
+  const randomBytes_ = _getOwnOption(ecdhOpts, "randomBytes") ?? randomBytes5;
   const lengths = Object.assign(getWLengths2(Point.Fp, Fn), {
     seed: Math.max(getMinHashLength2(Fn.ORDER), 16)
   });
@@ -7226,6 +7592,8 @@ function ecdh2(Point, ecdhOpts = {}) {
   }
   function isValidPublicKey(publicKey, isCompressed) {
     const { publicKey: comp, publicKeyUncompressed } = lengths;
+    if (isCompressed !== void 0)
+      abool4(isCompressed, "isCompressed");
     try {
       const l = publicKey.length;
       if (isCompressed === true && l !== comp)
@@ -7288,7 +7656,12 @@ function ecdsa2(Point, hash, ecdsaOpts = {}) {
     bits2int: "function",
     bits2int_modN: "function"
   });
-  const opts2 = Object.assign({}, ecdsaOpts);
+  const opts2 = /* @__PURE__ */ Object.create(null);
+  for (const k of ["hmac", "lowS", "randomBytes", "bits2int", "bits2int_modN"]) {
+    const v = _getOwnOption(ecdsaOpts, k);
+    if (v !== void 0)
+      opts2[k] = v;
+  }
   const randomBytes6 = opts2.randomBytes === void 0 ? randomBytes5 : opts2.randomBytes;
   const hmac3 = opts2.hmac === void 0 ? (key, msg) => hmac(hash_, key, msg) : opts2.hmac;
   const { Fp, Fn } = Point;
@@ -7439,14 +7812,14 @@ function ecdsa2(Point, hash, ecdsaOpts = {}) {
     return prehash ? abytes5(hash_(message), void 0, "prehashed message") : message;
   }
   function prepSig(message, secretKey, opts3) {
-    const { lowS, prehash, extraEntropy } = validateSigOpts2(opts3, defaultSigOpts);
+    const { lowS, prehash, extraEntropy, format } = validateSigOpts2(opts3, defaultSigOpts);
     message = validateMsgAndHash(message, prehash);
     const h1int = bits2int_modN(message);
     const d = Fn.fromBytes(secretKey);
     if (!Fn.isValidNot0(d))
       throw new Error("invalid private key");
     const seedArgs = [int2octets(d), int2octets(h1int)];
-    if (extraEntropy != null && extraEntropy !== false) {
+    if (extraEntropy !== false) {
       const e = extraEntropy === true ? randomBytes6(lengths.secretKey) : extraEntropy;
       seedArgs.push(abytes5(e, void 0, "extraEntropy"));
     }
@@ -7481,21 +7854,44 @@ function ecdsa2(Point, hash, ecdsaOpts = {}) {
       }
       return new Signature(r, normS, hasLargeRecoveryLifts ? void 0 : recovery);
     }
-    return { seed, k2sig };
+    return { seed, k2sig, format };
   }
   function sign(message, secretKey, opts3 = {}) {
-    const { seed, k2sig } = prepSig(message, secretKey, opts3);
+    const { seed, k2sig, format } = prepSig(message, secretKey, opts3);
     const drbg = createHmacDrbg2(hash_.outputLen, Fn.BYTES, hmac3);
     const sig = drbg(seed, k2sig);
-    return sig.toBytes(opts3.format);
+    return sig.toBytes(format);
+  }
+  let publicKeyLengths;
+  function getPublicKeyLengths() {
+    if (publicKeyLengths !== void 0)
+      return publicKeyLengths;
+    const res = [];
+    const encodings = [
+      [Point.BASE, true],
+      [Point.BASE, false],
+      [Point.ZERO, true]
+    ];
+    for (const [p, isCompressed] of encodings) {
+      try {
+        const len = p.toBytes(isCompressed).length;
+        if (!res.includes(len))
+          res.push(len);
+      } catch {
+      }
+    }
+    return publicKeyLengths = res;
   }
   function verify(signature, message, publicKey, opts3 = {}) {
     const { lowS, prehash, format } = validateSigOpts2(opts3, defaultSigOpts);
     publicKey = abytes5(publicKey, void 0, "publicKey");
+    const pubLens = getPublicKeyLengths();
+    if (!pubLens.includes(publicKey.length))
+      throw new RangeError(`"publicKey" expected Uint8Array of length ${pubLens.join(" or ")}, got length=${publicKey.length}`);
     message = validateMsgAndHash(message, prehash);
     if (!isBytes5(signature)) {
       const end = signature instanceof Signature ? ", use sig.toBytes()" : "";
-      throw new Error("verify expects Uint8Array signature" + end);
+      throw new TypeError("verify expects Uint8Array signature" + end);
     }
     validateSigLength(signature, format);
     try {
@@ -7571,9 +7967,9 @@ function isEdValidXY(Fp, CURVE, x, y) {
   return Fp.eql(left, right);
 }
 function edwards(params, extraOpts = {}) {
-  validateObject2(extraOpts, {}, {}, "extraOpts");
+  validateObject2(extraOpts, {}, { FpFnLE: "boolean" }, "extraOpts");
   const opts2 = extraOpts;
-  const validated = createCurveFields2("edwards", params, opts2, opts2.FpFnLE);
+  const validated = createCurveFields2("edwards", params, opts2, _getOwnOption(opts2, "FpFnLE"));
   const { Fp, Fn } = validated;
   let CURVE = validated.CURVE;
   const { h: cofactor } = CURVE;
@@ -7582,26 +7978,31 @@ function edwards(params, extraOpts = {}) {
   if (FpLegendre2(Fp, CURVE.d) !== -1)
     throw new Error("edwards: CURVE.d must be a non-square in Fp for complete addition formulas");
   validateObject2(opts2, {}, { uvRatio: "function", randomBytes: "function" });
-  const randomBytes6 = opts2.randomBytes === void 0 ? randomBytes5 : opts2.randomBytes;
+  const randomBytes6 = _getOwnOption(opts2, "randomBytes") ?? randomBytes5;
+  const uvRatioOpt = _getOwnOption(opts2, "uvRatio");
   const MASK = _2n8 << BigInt(Fp.BYTES * 8) - _1n12;
+  if (!Fp.isLE)
+    throw new RangeError("edwards: Fp must be little-endian");
+  if (Fp.ORDER >= MASK >> _1n12)
+    throw new RangeError("edwards: Fp needs a spare top bit for the sign of x, use wider Fp");
   function isOdd(n) {
     if (!Fp.isOdd)
       throw new Error("Field does not have .isOdd()");
     return Fp.isOdd(n);
   }
-  const uvRatio2 = opts2.uvRatio === void 0 ? (u, v) => {
+  const uvRatio2 = uvRatioOpt === void 0 ? (u, v) => {
     try {
       return { isValid: true, value: Fp.sqrt(Fp.div(u, v)) };
     } catch (e) {
       return { isValid: false, value: _0n12 };
     }
-  } : opts2.uvRatio;
+  } : uvRatioOpt;
   if (!isEdValidXY(Fp, CURVE, CURVE.Gx, CURVE.Gy))
     throw new Error("bad curve params: generator point");
   const mulA = Fp.eql(CURVE.a, Fp.neg(Fp.ONE)) ? (x) => Fp.neg(x) : Fp.eql(CURVE.a, Fp.ONE) ? (x) => x : (x) => Fp.mul(CURVE.a, x);
   function acoord(title, n, banZero = false) {
     const min = banZero ? _1n12 : _0n12;
-    aInRange2("coordinate " + title, n, min, MASK);
+    aInRange2("coordinate " + title, n, min, Fp.ORDER);
     return n;
   }
   function aedpoint(other) {
@@ -7644,9 +8045,9 @@ function edwards(params, extraOpts = {}) {
     static fromBytes(bytes, zip215 = false) {
       const len = Fp.BYTES;
       const { a, d } = CURVE;
-      bytes = copyBytes4(abytes5(bytes, len, "point"));
-      abool3(zip215, "zip215");
-      const normed = copyBytes4(bytes);
+      bytes = copyBytes5(abytes5(bytes, len, "point"));
+      abool4(zip215, "zip215");
+      const normed = copyBytes5(bytes);
       const lastByte = bytes[len - 1];
       normed[len - 1] = lastByte & ~128;
       const y = bytesToNumberLE2(normed);
@@ -7657,14 +8058,14 @@ function edwards(params, extraOpts = {}) {
       const v = Fp.sub(Fp.mulN(d, y2), a);
       let { isValid, value: x } = uvRatio2(u, v);
       if (!isValid)
-        throw new Error("bad point: invalid y coordinate");
+        throw new RangeError("bad point: invalid y coordinate");
       const isXOdd = isOdd(x);
       const isLastByteOdd = (lastByte & 128) !== 0;
       if (!zip215 && Fp.is0(x) && isLastByteOdd)
-        throw new Error("bad point: x=0 and x_0=1");
+        throw new RangeError("bad point: x=0 and x_0=1");
       if (isLastByteOdd !== isXOdd)
         x = Fp.neg(x);
-      return Point.fromAffine({ x, y });
+      return Point.fromAffine({ x, y: zip215 ? Fp.create(y) : y });
     }
     static fromHex(hex, zip215 = false) {
       return Point.fromBytes(hexToBytes3(hex), zip215);
@@ -7676,6 +8077,7 @@ function edwards(params, extraOpts = {}) {
       return this.toAffine().y;
     }
     precompute(windowSize = 6, isLazy = true) {
+      abool4(isLazy, "isLazy");
       wnaf.setWindowSize(this, windowSize);
       if (!isLazy)
         this.multiply(_2n8);
@@ -7686,7 +8088,7 @@ function edwards(params, extraOpts = {}) {
       const p = this;
       const { a, d } = CURVE;
       if (p.is0())
-        throw new Error("bad point: ZERO");
+        throw new RangeError("bad point: ZERO");
       const { X, Y, Z, T } = p;
       const X2 = Fp.sqr(X);
       const Y2 = Fp.sqr(Y);
@@ -7696,11 +8098,11 @@ function edwards(params, extraOpts = {}) {
       const left = Fp.mul(Fp.add(aX2, Y2), Z2);
       const right = Fp.add(Z4, Fp.mul(d, Fp.mul(X2, Y2)));
       if (!Fp.eql(left, right))
-        throw new Error("bad point: equation left != right (1)");
+        throw new RangeError("bad point: equation left != right (1)");
       const XY = Fp.mul(X, Y);
       const ZT = Fp.mul(Z, T);
       if (!Fp.eql(XY, ZT))
-        throw new Error("bad point: equation left != right (2)");
+        throw new RangeError("bad point: equation left != right (2)");
     }
     // Compare one point to another.
     equals(other) {
@@ -7877,7 +8279,16 @@ function validateOpts2(curve) {
     randomBytes: "function",
     scalarMultBase: "function"
   });
-  return Object.freeze({ ...curve });
+  const c = curve;
+  return Object.freeze({
+    ...c,
+    P: c.P,
+    type: c.type,
+    adjustScalarBytes: c.adjustScalarBytes,
+    powPminus2: c.powPminus2,
+    randomBytes: _getOwnOption(c, "randomBytes"),
+    scalarMultBase: _getOwnOption(c, "scalarMultBase")
+  });
 }
 function montgomery2(curveDef) {
   const CURVE = validateOpts2(curveDef);
@@ -7901,13 +8312,13 @@ function montgomery2(curveDef) {
     return numberToBytesLE2(modP(u), fieldLen);
   }
   function decodeU(u) {
-    const _u = copyBytes4(abytes5(u, fieldLen, "uCoordinate"));
+    const _u = copyBytes5(abytes5(u, fieldLen, "uCoordinate"));
     if (is25519)
       _u[31] &= 127;
     return modP(bytesToNumberLE2(_u));
   }
   function decodeScalar(scalar) {
-    return bytesToNumberLE2(adjustScalarBytes3(copyBytes4(abytes5(scalar, fieldLen, "scalar"))));
+    return bytesToNumberLE2(adjustScalarBytes3(copyBytes5(abytes5(scalar, fieldLen, "scalar"))));
   }
   const lowOrderU = new Set(is25519 ? [
     _0n13,
@@ -7941,7 +8352,7 @@ function montgomery2(curveDef) {
     aInRange2("u", u, _0n13, P);
     aInRange2("scalar", scalar, minScalar, maxScalar);
     const k = scalar;
-    const x_1 = u;
+    const x_1 = P + u;
     let x_2 = _1n13;
     let z_2 = _0n13;
     let x_3 = u;

@@ -2146,6 +2146,7 @@ var require_constants3 = __commonJS({
       "::/128": "Unspecified",
       "::1/128": "Loopback",
       "::ffff:0:0/96": "IPv4-mapped",
+      "::ffff:0:0:0/96": "IPv4-translated",
       "ff00::/8": "Multicast",
       "fe80::/10": "Link-local unicast",
       "fc00::/7": "Unique local",
@@ -2500,7 +2501,8 @@ var require_ipv6 = __commonJS({
         let result;
         let error;
         const stripped = url.replace(/^[a-z][a-z0-9+.-]*:\/\//i, "");
-        if (stripped.indexOf("[") !== -1 && stripped.indexOf("]:") !== -1) {
+        const authority = stripped.split(/[/?#]/, 1)[0];
+        if (authority.indexOf("[") !== -1 && authority.indexOf("]:") !== -1) {
           error = "failed to parse address with port";
           result = constants6.RE_URL_WITH_PORT.exec(stripped);
           if (result === null) {
@@ -2812,7 +2814,9 @@ var require_ipv6 = __commonJS({
         return "Global";
       }
       /**
-       * Return the type of the address
+       * Return the type of the address. An address in no named range is
+       * `Global unicast` inside `2000::/3` and `Reserved` outside it, matching the
+       * [IANA IPv6 Address Space Registry](https://www.iana.org/assignments/ipv6-address-space/).
        * @returns {String}
        */
       getType() {
@@ -2822,7 +2826,7 @@ var require_ipv6 = __commonJS({
             return entry[1];
           }
         }
-        return "Global unicast";
+        return this.isHostInSubnet(GLOBAL_UNICAST_SUBNET) ? "Global unicast" : "Reserved";
       }
       /**
        * Return the bits in the given range as a BigInt
@@ -3338,7 +3342,8 @@ var require_ipv6 = __commonJS({
        * embedded address as an {@link Address4}; otherwise return null.
        *
        * The special-property checks (`isLoopback`, `isLinkLocal`, `isMulticast`,
-       * `isUnspecified`, `isPrivate`, `isCGNAT`, `isBroadcast`) call this first and
+       * `isUnspecified`, `isPrivate`, `isCGNAT`, `isBroadcast`, `isDocumentation`,
+       * `isBenchmarking`, `isGlobal`) call this first and
        * delegate to the embedded {@link Address4} when present, so a literal such as
        * `::ffff:127.0.0.1` is classified by what it actually reaches (loopback)
        * rather than by its IPv6 wrapper (which `getType()` reports as IPv4-mapped).
@@ -3453,10 +3458,17 @@ var require_ipv6 = __commonJS({
         return this.getType() === "Unspecified";
       }
       /**
-       * Returns true if the address is in the documentation prefix `2001:db8::/32` ([RFC 3849](https://datatracker.ietf.org/doc/html/rfc3849)).
+       * Returns true for the IPv6 documentation prefixes `2001:db8::/32`
+       * ([RFC 3849](https://datatracker.ietf.org/doc/html/rfc3849)) and `3fff::/20`
+       * ([RFC 9637](https://datatracker.ietf.org/doc/html/rfc9637)). IPv4-mapped
+       * and NAT64 well-known addresses are checked against the IPv4 TEST-NET ranges.
        * @returns {boolean}
        */
       isDocumentation() {
+        const embedded = this.embeddedIPv4();
+        if (embedded) {
+          return embedded.isDocumentation();
+        }
         return DOCUMENTATION_SUBNETS.some((subnet) => this.isHostInSubnet(subnet));
       }
       /**
@@ -3505,15 +3517,20 @@ var require_ipv6 = __commonJS({
       /**
        * Returns the address as an HTTP URL with the host bracketed, e.g.
        * `http://[2001:db8::1]/`. If `optionalPort` is provided it is appended,
-       * e.g. `http://[2001:db8::1]:8080/`.
+       * e.g. `http://[2001:db8::1]:8080/`. Throws `AddressError` unless the
+       * supplied port is an integer from 0 to 65535 or a string of ASCII decimal
+       * digits representing a value in that range.
        */
       href(optionalPort) {
-        if (optionalPort === void 0) {
-          optionalPort = "";
-        } else {
-          optionalPort = `:${optionalPort}`;
+        let suffix = "";
+        if (optionalPort !== void 0) {
+          const port = typeof optionalPort === "number" ? String(optionalPort) : optionalPort;
+          if (typeof port !== "string" || !/^[0-9]+$/.test(port) || Number(port) > 65535) {
+            throw new address_error_1.AddressError("Port must be a decimal integer from 0 to 65535.");
+          }
+          suffix = `:${port}`;
         }
-        return `http://[${this.correctForm()}]${optionalPort}/`;
+        return `http://[${this.correctForm()}]${suffix}/`;
       }
       /**
        * Returns an HTML `<a>` element whose `href` encodes the address in a URL

@@ -48,86 +48,6 @@ var __toESM = (mod, isNodeMode, target) => (target = mod != null ? __create(__ge
   mod
 ));
 
-// required:node:crypto
-var require_node_crypto = __commonJS({
-  "required:node:crypto"(exports, module) {
-    module.exports = __require("node:crypto");
-  }
-});
-
-// required:node:events
-var require_node_events = __commonJS({
-  "required:node:events"(exports, module) {
-    module.exports = __require("node:events");
-  }
-});
-
-// src/shared/older-node.ts
-var older_node_exports = {};
-__export(older_node_exports, {
-  supportOlderNode: () => supportOlderNode
-});
-function supportOlderNode() {
-  addMissing(Map, "groupBy", { value: groupBy });
-  addMissing(Object, "groupBy", { value: groupIntoObject });
-  addMissing(Promise, "withResolvers", { value: withResolvers });
-  for (const name of ["validFrom", "validTo"]) {
-    addMissing(import_node_crypto.X509Certificate.prototype, `${name}Date`, {
-      get() {
-        return new Date(this[name]);
-      }
-    });
-  }
-  keepCombinedSignals();
-  (0, import_node_events.setMaxListeners)(0);
-  hideExperimentalWarnings();
-}
-function addMissing(target, name, property) {
-  if (!(name in target)) Object.defineProperty(target, name, { configurable: true, ...property });
-}
-function groupBy(items, keyOf) {
-  const groups = /* @__PURE__ */ new Map();
-  for (const [index, item] of [...items].entries()) {
-    const key = keyOf(item, index);
-    const group = groups.get(key) ?? [];
-    group.push(item);
-    groups.set(key, group);
-  }
-  return groups;
-}
-function groupIntoObject(items, keyOf) {
-  return Object.setPrototypeOf(Object.fromEntries(groupBy(items, keyOf)), null);
-}
-function withResolvers() {
-  const resolvers = {};
-  const promise = new Promise((resolve, reject) => Object.assign(resolvers, { resolve, reject }));
-  return { promise, ...resolvers };
-}
-function keepCombinedSignals() {
-  const any = AbortSignal.any.bind(AbortSignal);
-  const kept = /* @__PURE__ */ new Map();
-  AbortSignal.any = (sources) => {
-    const signal = any(sources);
-    if (!signal.aborted) kept.set(signal, [...sources]);
-    signal.addEventListener("abort", () => kept.delete(signal), { once: true });
-    return signal;
-  };
-}
-function hideExperimentalWarnings() {
-  const listeners = process.listeners("warning");
-  process.removeAllListeners("warning").on("warning", (warning) => {
-    if (warning.name !== "ExperimentalWarning") for (const listener of listeners) listener(warning);
-  });
-}
-var import_node_crypto, import_node_events;
-var init_older_node = __esm({
-  "src/shared/older-node.ts"() {
-    "use strict";
-    import_node_crypto = __toESM(require_node_crypto(), 1);
-    import_node_events = __toESM(require_node_events(), 1);
-  }
-});
-
 // required:node:module
 var require_node_module = __commonJS({
   "required:node:module"(exports, module) {
@@ -150,7 +70,7 @@ __export(compile_cache_exports, {
 function useCompileCache() {
   const { XDG_CACHE_HOME, LOCALAPPDATA, HOME = "" } = process.env;
   const folder = XDG_CACHE_HOME || LOCALAPPDATA || (0, import_node_path.join)(HOME, ".cache");
-  if ((0, import_node_path.isAbsolute)(folder)) (0, import_node_module.enableCompileCache)?.((0, import_node_path.join)(folder, "talos-chatops"));
+  if ((0, import_node_path.isAbsolute)(folder)) (0, import_node_module.enableCompileCache)((0, import_node_path.join)(folder, "talos-chatops"));
 }
 var import_node_module, import_node_path;
 var init_compile_cache = __esm({
@@ -161,21 +81,16 @@ var init_compile_cache = __esm({
   }
 });
 
-// src/shared/prepare-node.ts
-async function prepareNode(program) {
-  const [major = 0, minor = 0] = process.versions.node.split(".").map(Number);
-  const isSupported = major > 22 || major === 22 && minor >= 12 || major === 20 && minor >= 19;
-  if (!isSupported) {
-    console.error(`error: ${program} needs Node.js 20.19+, 22.12+ or 24+, and this is ${process.version}`);
-    console.error("hint: Install a newer version from https://nodejs.org, or with your version manager.");
-    return false;
-  }
-  if (major < 24) (await Promise.resolve().then(() => (init_older_node(), older_node_exports))).supportOlderNode();
-  return true;
+// src/shared/check-node-version.ts
+function checkNodeVersion(program) {
+  if (Number.parseInt(process.versions.node, 10) >= 26) return true;
+  console.error(`error: ${program} needs Node.js 26 or later, and this is ${process.version}`);
+  console.error("hint: Install a newer version from https://nodejs.org, or with your version manager.");
+  return false;
 }
 
 // src/cli.ts
-if (await prepareNode("talos-chatops")) {
+if (checkNodeVersion("talos-chatops")) {
   (await Promise.resolve().then(() => (init_compile_cache(), compile_cache_exports))).useCompileCache();
   const { main } = await import("./main.mjs");
   await main();
