@@ -22,11 +22,13 @@ import type { ReadAccess, WriteAccess } from "./operations/operate.ts";
 import type { AuditTrail } from "./operations/ports/audit-trail.ts";
 import type { ClusterLock } from "./operations/ports/cluster-lock.ts";
 import type { ClusterSigner } from "./operations/ports/cluster-signer.ts";
+import type { PowerRoute } from "./operations/ports/node-control.ts";
 import type { Notifier } from "./operations/ports/notifier.ts";
 import type { SnapshotChecks, SnapshotSource, SnapshotStore } from "./operations/ports/snapshot-store.ts";
 import type { PlanAccess } from "./plan/plan-changes.ts";
 import type { HistoryAccess } from "./report/inspect/read-history.ts";
 import { ignoreUserError, UserError } from "./shared/errors.ts";
+import { once } from "./shared/memoize.ts";
 import type { ImageFactory } from "./talos/schematic/image-factory.ts";
 
 export interface ClusterOptions extends SecretStoresOptions, SnapshotOptions {
@@ -192,13 +194,23 @@ export async function openShutdownAccess(cluster: Cluster, nodes: readonly Node[
     );
 
   const { talos, kubernetes, close } = await connect(cluster, nodes, options, raceForKubeconfig);
+  const connections = new Map<string, Promise<TalosConnection>>();
+  const connectTo = ({ address }: Node) => once(connections, address, () => openTalos(cluster, options, address));
+  const direct: PowerRoute = {
+    machineStatus: async (node, ...rest) => (await connectTo(node)).nodes.machineStatus(node, ...rest),
+    shutdown: async (node, ...rest) => (await connectTo(node)).control.shutdown(node, ...rest),
+  };
+
   return {
     nodes: talos.nodes,
-    machines: talos.machines,
-    power: { shutdown: talos.control.shutdown },
+    direct,
+    forwarded: { machineStatus: talos.nodes.machineStatus, shutdown: talos.control.shutdown },
     kubernetes: kubernetes.probe,
     kubernetesControl: kubernetes.control,
-    close,
+    close() {
+      close();
+      for (const connection of connections.values()) connection.then((opened) => opened.close()).catch(() => undefined);
+    },
   };
 }
 
@@ -264,11 +276,12 @@ export function openSopsStore(planned: RepositoryFiles, environment: ClusterOpti
 export async function openTalos(
   { config, context, maintenanceAddresses }: Cluster,
   { talosconfig, environment }: ClusterOptions,
+  directTo?: string,
 ): Promise<TalosConnection> {
   refuseOpenQuestions(config);
 
   const { connectTalos } = await import("./adapters/talos/connect-talos.ts");
-  return connectTalos({ talosconfig, context, maintenanceAddresses, environment, now: () => new Date() });
+  return connectTalos({ talosconfig, context, directTo, maintenanceAddresses, environment, now: () => new Date() });
 }
 
 /** Describes the talosconfig's client certificate, even if it has expired. Doesn't contact any node. */

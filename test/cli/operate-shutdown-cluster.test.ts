@@ -1,7 +1,7 @@
 import { resolve } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { startExampleCluster } from "../../playground/example-cluster.ts";
-import { timeLapseVariables } from "../../simulators/process/spawn-node.ts";
+import { forwardingVariables, timeLapseVariables } from "../../simulators/process/spawn-node.ts";
 import { exampleRepository } from "../support/example-repository.ts";
 import { runCli } from "../support/run-cli.ts";
 import { saveTalosconfig } from "../support/save-talosconfig.ts";
@@ -19,7 +19,12 @@ test("shutdown-cluster powers all nodes off, and they come back without a comman
   });
   onTestFinished(() => cluster.stop());
   const reach = await saveTalosconfig(root, cluster.talosconfig);
-  const run = (line: string) => runCli([...line.split(" "), ...reach], { environment: timeLapseVariables(speed) });
+  const listeners = cluster.nodes.map(({ address, endpoint }) => {
+    const { hostname: host, port } = new URL(`https://${endpoint}`);
+    return [`${address}:50000`, { host, port: Number(port) }] as const;
+  });
+  const environment = { ...timeLapseVariables(speed), ...forwardingVariables(Object.fromEntries(listeners)) };
+  const run = (line: string) => runCli([...line.split(" "), ...reach], { environment });
 
   const { kubernetes } = cluster;
   const labels = { app: "wiki" };

@@ -61,6 +61,8 @@ export const situations: readonly Situation[] = [
   { when: /^bootstrap /, given: (reader) => reader.startCluster(), exitCode: 0 },
   { when: /^(join|replace) /, given: newMachine },
   { when: /^reset-cluster\b/, given: throughLastNode },
+  // The reader only reaches the nodes through the endpoints, so the control plane can't be confirmed off.
+  { when: /^shutdown-cluster(?! --dry-run)/, given: (reader) => reader.startCluster(), exitCode: 1 },
   { when: /^restore /, given: lostQuorum },
   { when: /./, given: (reader) => reader.startCluster() },
 ];

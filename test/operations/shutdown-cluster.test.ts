@@ -39,12 +39,18 @@ async function shutDown(
   const start = world.time.now();
   const seconds = () => (world.time.now() - start) / 1000;
   const requests: { name: string; seconds: number; apps: string[] }[] = [];
-  const shutdown: ShutdownPorts["power"]["shutdown"] = async (node, ...rest) => {
+  const shutdown: ShutdownPorts["direct"]["shutdown"] = async (node, ...rest) => {
     const apps = world.nodes.flatMap(({ pods }) => pods.filter(({ claims }) => claims).map(({ name }) => name));
     await control.shutdown(node, ...rest);
     requests.push({ name: node.name, seconds: seconds(), apps });
   };
-  const base = { ...opened, power: { shutdown } };
+  const direct = { machineStatus: opened.nodes.machineStatus, shutdown };
+  const hasEndpoint = () => world.nodes.some(({ node, phase }) => node.role === "controlplane" && phase === "running");
+  const forwarded: ShutdownPorts["forwarded"] = {
+    machineStatus: async (...args) => (hasEndpoint() ? direct.machineStatus(...args) : undefined),
+    shutdown: (...args) => (hasEndpoint() ? shutdown(...args) : never()),
+  };
+  const base = { ...opened, direct, forwarded };
   const ports = { ...base, ...change(base) };
 
   const run = async () => {
@@ -128,18 +134,19 @@ describe("shutdownCluster()", () => {
       kubernetes: { ...kubernetes, observe: (scope) => (reads++ < answered ? kubernetes.observe(scope) : never()) },
     }));
     expect(result).toMatchObject({ apps: "unknown", states: allOff });
-    expect(result.seconds).toBeLessThan(40);
+    expect(result.seconds).toBeLessThan(45);
   });
 
   test("asks a busy node again, without holding the control plane for more than a minute", async () => {
     const world = createWorld();
     const busyUntil = world.time.now() + 90_000;
-    const { states, requests } = await shutDown(world, ({ power }) => ({
-      power: {
+    const { states, requests } = await shutDown(world, ({ direct }) => ({
+      direct: {
+        ...direct,
         async shutdown(node, ...rest) {
           const isBusy = node.name === "w1" && world.time.now() < busyUntil;
           if (isBusy) throw new UserError("w1 is upgrading", { code: "node_busy" });
-          return power.shutdown(node, ...rest);
+          return direct.shutdown(node, ...rest);
         },
       },
     }));
@@ -152,13 +159,22 @@ describe("shutdownCluster()", () => {
     ]);
   });
 
-  test("doesn't call a node off that only the endpoints no longer reach", async () => {
-    const { states } = await shutDown(createWorld(), ({ machines }) => ({
-      machines: {
-        inspect: async (node, limit) => (node.name === "m2" ? { kind: "configured" } : machines.inspect(node, limit)),
-      },
+  test("without a direct route, only calls a node off that the endpoints saw go", async () => {
+    const { states } = await shutDown(createWorld(), ({ direct }) => ({
+      direct: { ...direct, machineStatus: async () => undefined },
     }));
-    expect(states).toEqual({ ...allOff, m2: "stopping" });
+    expect(states).toEqual({ w1: "off", m1: "unconfirmed", m2: "unconfirmed", m3: "unconfirmed" });
+  });
+
+  test("waits for the apps although one read of Kubernetes is lost", async () => {
+    const world = createWorld();
+    addApp(world, "m1", "wiki");
+    world.at("m1").terminationMs = 40_000;
+    let reads = 0;
+    const { apps } = await shutDown(world, ({ kubernetes }) => ({
+      kubernetes: { ...kubernetes, observe: (scope) => (++reads === 4 ? never() : kubernetes.observe(scope)) },
+    }));
+    expect(apps).toBe("stopped");
   });
 
   test("also shuts down a node that only Kubernetes lists", async () => {

@@ -22,6 +22,8 @@ export interface TalosOptions {
   readonly talosconfig: TalosconfigSearch | { readonly text: string };
   /** Default: the file's current context. */
   readonly context?: string;
+  /** The address of the only node to connect to, instead of the endpoints. */
+  readonly directTo?: string;
   readonly maintenanceAddresses?: Cluster["maintenanceAddresses"];
   /** The environment variables that configure a proxy (default: none). */
   readonly environment?: Environment;
@@ -56,7 +58,7 @@ export interface TalosConnection {
  * @throws UserError `talosconfig_invalid` or `credential_invalid`
  */
 export async function connectTalos(options: TalosOptions): Promise<TalosConnection> {
-  const { talosconfig, context, environment, now, limits, maintenanceAddresses = {} } = options;
+  const { talosconfig, context, directTo, environment, now, limits, maintenanceAddresses = {} } = options;
   const load = () => readContext(talosconfig, context);
   const initial = await load();
 
@@ -75,7 +77,9 @@ export async function connectTalos(options: TalosOptions): Promise<TalosConnecti
   };
 
   const route = { proxyUrl: initial.proxyUrl, environment };
-  const endpoints = initial.endpoints.map((text) => withProxy(parseEndpoint(text), route));
+  const listed = initial.endpoints.map((text) => parseEndpoint(text));
+  const chosen = directTo === undefined ? listed : [endpointAt(directTo, listed)];
+  const endpoints = chosen.map((endpoint) => withProxy(endpoint, route));
   const loadAndOpenNodes = async () => {
     const [first] = endpoints;
     const ahead = first && first.proxy === undefined ? dialAhead(first) : undefined;
@@ -196,8 +200,12 @@ function maintenanceEndpoint(
   endpoints: readonly Endpoint[],
 ): Endpoint {
   const configured = Object.hasOwn(addresses, name) ? addresses[name] : undefined;
-  const listed = endpoints.find(({ host }) => host === address)?.label;
-  return parseEndpoint(configured ?? listed ?? address);
+  return configured === undefined ? endpointAt(address, endpoints) : parseEndpoint(configured);
+}
+
+/** Uses the port that the talosconfig has for this address, if any. */
+function endpointAt(address: string, endpoints: readonly Endpoint[]): Endpoint {
+  return parseEndpoint(endpoints.find(({ host }) => host === address)?.label ?? address);
 }
 
 /** Reads one context of the talosconfig (default: the current one). */

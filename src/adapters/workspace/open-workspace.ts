@@ -42,7 +42,10 @@ async function readText(root: string, path: string, signal: AbortSignal | undefi
   const stats = await stat(file);
   if (!stats.isFile()) return undefined;
   if (stats.size > maxBytes) throw refused(path, `it is larger than ${maxBytes} bytes`);
-  return decodeFile(await readFile(file, { signal }), path);
+  const content = await readFile(file, { signal }).catch((error: unknown) => {
+    throw systemErrorCode(error) === "EACCES" ? refused(path, "permission denied") : error;
+  });
+  return decodeFile(content, path);
 }
 
 async function listFiles(root: string, directory: string, { signal, links }: ListOptions): Promise<readonly string[]> {

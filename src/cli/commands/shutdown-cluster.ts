@@ -55,7 +55,7 @@ function formatPlan(cluster: string, { nodes, unidentified, appCount }: Shutdown
       ? "Kubernetes can't be read, so apps stop together with their storage."
       : `First stops ${plural(appCount, "pod")} with volumes, regardless of disruption budgets.`,
     ...nodes.map(
-      ({ node, isReachable }) => `  ${node.name} (${roleText(node.role)})${isReachable ? "" : ": unreachable"}`,
+      ({ node, problem }) => `  ${node.name} (${roleText(node.role)})${problem ? `: unreachable. ${problem}` : ""}`,
     ),
     ...unidentified.map(({ name, error }) => `  ${name}: stays on. ${error.message}`),
   ];
@@ -64,7 +64,7 @@ function formatPlan(cluster: string, { nodes, unidentified, appCount }: Shutdown
 
 function showDryRun({ output }: CommandCall, cluster: string, { nodes, unidentified }: ShutdownPlan): ExitCode {
   const states = [
-    ...nodes.map(({ node, isReachable }) => ({ name: node.name, state: isReachable ? "on" : "unreachable" })),
+    ...nodes.map(({ node, problem }) => ({ name: node.name, state: problem ? "unreachable" : "on" })),
     ...unidentified.map(({ name }) => ({ name, state: "unidentified" })),
   ];
   if (output.json) output.writeJson({ version: 1, kind: "shutdown-cluster", cluster, off: false, nodes: states });
@@ -77,7 +77,14 @@ async function execute(call: CommandCall, cluster: string, plan: ShutdownPlan, p
     onApps: (state) => output.say(appTexts[state]),
     onNode: ({ name }, state) => output.say(logText(`${name} ${describeState(state)}`)),
   };
-  const { apps, nodes } = await shutdownCluster(plan, ports, listener, call);
+
+  // The terminal may be connected through the cluster, so a lost output or a hangup must not end the shutdown.
+  const signal = AbortSignal.any([call.signal, call.deferInterrupt()]);
+  const ignoreHangup = () => undefined;
+  process.on("SIGHUP", ignoreHangup);
+  const { apps, nodes } = await shutdownCluster(plan, ports, listener, { signal }).finally(() =>
+    process.off("SIGHUP", ignoreHangup),
+  );
 
   const results = [
     ...[...nodes].map(([{ name }, state]) => ({ name, state: state.kind, message: describeState(state) })),
@@ -106,8 +113,8 @@ function describeState(state: PowerState): string {
       return "is unreachable, and may still be on";
     case "refusing":
       return `hasn't accepted the shutdown. ${state.reason}`;
-    case "maintenance":
-      return "is in maintenance mode, and must be switched off at the machine";
+    case "unconfirmed":
+      return "has accepted the shutdown, but can't be reached from here to confirm that it is off";
     case "stopping":
       return "is shutting down";
     case "off":

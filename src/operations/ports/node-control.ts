@@ -2,7 +2,7 @@
 
 import type { Node, RebootMode } from "../../desired/cluster/cluster.ts";
 import type { InstallRecord } from "../../diff/install-record.ts";
-import type { Abortable } from "../../health/probes.ts";
+import type { Abortable, NodeProbe } from "../../health/probes.ts";
 
 export interface ApplyRequest {
   readonly config: Uint8Array;
@@ -113,6 +113,9 @@ export interface NodeControl {
 
 /** The calls that take a node down. Only `disruptNode` hands them to a task, after it has asked the storage. */
 export type PowerControl = Pick<NodeControl, "reboot" | "reset" | "rollback" | "shutdown" | "upgradeAtOnce">;
+
+/** One way for `shutdown-cluster` to reach the nodes. */
+export type PowerRoute = Pick<NodeProbe, "machineStatus"> & Pick<NodeControl, "shutdown">;
 
 /** The calls that any step may use. A config in `auto` mode can reboot its node, so that mode is only for dry runs. */
 export interface StepControl extends Omit<NodeControl, keyof PowerControl> {

@@ -11,8 +11,8 @@ import { listApps } from "./stop-apps.ts";
 import { tryBriefly } from "./try-briefly.ts";
 
 export interface ShutdownPlan {
-  /** Workers first. Includes the nodes that only Kubernetes lists. */
-  readonly nodes: readonly { readonly node: Node; readonly isReachable: boolean }[];
+  /** Workers first. Includes the nodes that only Kubernetes lists. `problem` says why a node can't be read. */
+  readonly nodes: readonly { readonly node: Node; readonly problem?: string }[];
   /** The nodes that can't be shut down, because their address or role is unknown. */
   readonly unidentified: readonly { readonly name: string; readonly error: UserError }[];
   /** How many pods are stopped ahead of the nodes. Undefined if Kubernetes can't be read. */
@@ -34,7 +34,8 @@ export async function planShutdown(
   const observe = async (node: Node) => {
     const reading = await tryBriefly((limit) => ports.nodes.observe(node, limit), abortable);
     const facts = reading?.kind === "read" ? reading.facts : undefined;
-    return { node, isReachable: facts !== undefined, kubernetesName: facts?.kubernetesName ?? node.name };
+    const problem = reading?.kind === "problem" ? reading.problem.message : "It doesn't answer";
+    return { node, problem: facts ? undefined : problem, kubernetesName: facts?.kubernetesName ?? node.name };
   };
 
   const known = identified.flatMap((node) => ("error" in node ? [] : node));
@@ -43,7 +44,8 @@ export async function planShutdown(
     tryBriefly((limit) => ports.kubernetes.observe(limit), abortable),
   ]);
   const kubernetes = reading?.kind === "read" ? reading.facts : undefined;
-  const nodes = [...listed, ...(await pMap(findUnlisted(kubernetes, listed), observe))];
+  const current = listed.filter((entry) => entry.problem === undefined || !hasMoved(entry.node, kubernetes));
+  const nodes = [...current, ...(await pMap(findUnlisted(kubernetes, current), observe))];
 
   const isWorker = ({ node }: { readonly node: Node }) => Number(node.role === "worker");
   const hasAddress = (name: string) => nodes.some(({ node }) => node.name === name);
@@ -60,6 +62,13 @@ function requireRole({ access: { roles } }: NodeProbe): void {
     code: "credential_invalid",
     hint: "Use a talosconfig with os:admin, which can also stop the apps first.",
   });
+}
+
+/** Checks whether Kubernetes has a ready node of this name, but with other addresses. */
+function hasMoved({ name, address }: Node, kubernetes: KubernetesFacts | undefined): boolean {
+  return (
+    kubernetes?.nodes.some((node) => node.ready && node.name === name && !node.addresses.includes(address)) ?? false
+  );
 }
 
 /** Finds the nodes that belong to the cluster but aren't in the settings, as in an outdated checkout. */

@@ -27,7 +27,7 @@ export interface ShutdownResult {
 const workersMs = 60_000;
 /** How long to follow the control plane. Talos gives pods that don't stop several minutes before it kills them. */
 const controlPlaneMs = 300_000;
-/** How long to wait for a node that answered for the plan, but has gone silent since. */
+/** How long to wait for a node that has answered, but went silent without a shutdown, as in a reboot. */
 const returnMs = 60_000;
 const pauseMs = 1_000;
 
@@ -45,26 +45,41 @@ export async function shutdownCluster(
     background.push(work.catch((error: unknown) => finished.abort(error)));
   };
 
+  const { worker: workers = [], controlplane: controlPlanes = [] } = Object.groupBy(
+    plan.nodes,
+    ({ node }) => node.role,
+  );
   const states = new Map<Node, PowerState>();
+  const followed = new Set<Node>();
+  const answeredAt = new Map<Node, number>();
+
   const follow = async (node: Node) => {
+    const isSeenByEndpoints = () =>
+      node.role === "worker" ? !controlPlanes.some((other) => followed.has(other.node)) : controlPlanes.length === 1;
+
     let state: PowerState = { kind: "unreachable" };
-    while (state.kind !== "off") {
-      state = await advancePowerOff(node, state, ports, timing);
+    while (!isFinal(state)) {
+      state = await advancePowerOff(node, state, ports, { ...timing, isSeenByEndpoints });
+      if (state.kind !== "unreachable") answeredAt.set(node, timing.clock.now());
       if (states.get(node)?.kind !== state.kind) listener.onNode(node, state);
       states.set(node, state);
       await timing.clock.sleep(pauseMs, timing.signal);
     }
   };
 
-  const awaited: (() => boolean)[] = [];
+  const isSettled = (node: Node) => {
+    const state = states.get(node);
+    const mayReturn = timing.clock.now() < (answeredAt.get(node) ?? Number.NEGATIVE_INFINITY) + returnMs;
+    return state !== undefined && (state.kind === "unreachable" ? !mayReturn : isFinal(state));
+  };
+
   const shutDownTogether = async (nodes: ShutdownPlan["nodes"], limitMs: number) => {
-    const startedAt = timing.clock.now();
-    for (const { node, isReachable } of nodes) {
+    for (const { node, problem } of nodes) {
+      if (problem === undefined) answeredAt.set(node, timing.clock.now());
+      followed.add(node);
       keepRunning(follow(node));
-      const mayReturn = () => isReachable && timing.clock.now() < startedAt + returnMs;
-      awaited.push(() => isSettled(states.get(node), mayReturn()));
     }
-    const isDone = async () => awaited.every((isNodeDone) => isNodeDone()) || undefined;
+    const isDone = async () => [...followed].every(isSettled) || undefined;
     await poll(isDone, { ...timing, intervalMs: pauseMs / 4 }, limitMs / 1000);
   };
 
@@ -77,11 +92,7 @@ export async function shutdownCluster(
       listener.onApps(apps);
     }
 
-    // Calls to a worker go through the control plane. A worker that is late or comes back is still followed afterward.
-    const { worker: workers = [], controlplane: controlPlanes = [] } = Object.groupBy(
-      plan.nodes,
-      ({ node }) => node.role,
-    );
+    // A worker that is late or comes back is still followed while the control plane shuts down.
     await shutDownTogether(workers, workersMs);
     await shutDownTogether(controlPlanes, controlPlaneMs);
     const nodes = plan.nodes.map(({ node }) => node);
@@ -92,7 +103,4 @@ export async function shutdownCluster(
   }
 }
 
-/** Checks whether waiting for the node is pointless. */
-function isSettled(state: PowerState | undefined, mayReturn: boolean): boolean {
-  return state?.kind === "unreachable" ? !mayReturn : state?.kind === "off" || state?.kind === "maintenance";
-}
+const isFinal = ({ kind }: PowerState): boolean => kind === "off" || kind === "unconfirmed";

@@ -12,7 +12,7 @@ import pMap from "p-map";
 import type { KubernetesFacts, KubernetesPod } from "../../health/observation.ts";
 import { findServedStorage } from "../../health/operators/table.ts";
 import { ignoreUserError } from "../../shared/errors.ts";
-import type { Timing } from "../execution/poll.ts";
+import { poll, type Timing } from "../execution/poll.ts";
 import type { ShutdownPorts } from "./shutdown-ports.ts";
 import { tryBriefly } from "./try-briefly.ts";
 
@@ -25,6 +25,8 @@ const stepDownMs = 12_000;
 const renewMs = 3_000;
 /** How long the volumes get to detach, after the last grace period or the last pod has ended. */
 const detachMs = 20_000;
+/** How long to repeat a failed read, so that one lost answer doesn't stop the storage under its apps. */
+const retrySeconds = 15;
 const pauseMs = 1_000;
 const concurrency = 16;
 
@@ -66,7 +68,7 @@ export async function stopApps(ports: ShutdownPorts, timing: Timing): Promise<Ap
   const { clock, signal } = timing;
   await clock.sleep(stepDownMs, signal);
 
-  const before = await readKubernetes(ports, timing);
+  const before = await poll(() => readKubernetes(ports, timing), timing, retrySeconds);
   if (before === undefined) return "unknown";
 
   const apps = listApps(before);
@@ -86,7 +88,7 @@ async function waitForApps(apps: readonly KubernetesPod[], ports: ShutdownPorts,
   let lastTerminatingAt = deletedAt;
 
   for (;;) {
-    const kubernetes = await readKubernetes(ports, timing);
+    const kubernetes = await poll(() => readKubernetes(ports, timing), timing, retrySeconds);
     if (kubernetes === undefined) return "unknown";
 
     // This includes a replacement that names its node, and so doesn't need the scheduler.

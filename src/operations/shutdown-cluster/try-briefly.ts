@@ -4,7 +4,7 @@ import { ignoreUserError, UserError } from "../../shared/errors.ts";
 /** The longest that a shutdown waits for one answer. */
 const answerMs = 10_000;
 
-/** Makes a call with a short time limit. @throws UserError `timeout`, or what the call throws */
+/** Makes a call with a short time limit. @throws UserError for any failure */
 export async function callBriefly<T>(call: (limit: Abortable) => Promise<T>, { signal }: Abortable): Promise<T> {
   const limited = AbortSignal.any([signal, AbortSignal.timeout(answerMs)]);
   limited.throwIfAborted();
@@ -15,7 +15,9 @@ export async function callBriefly<T>(call: (limit: Abortable) => Promise<T>, { s
     return await Promise.race([call({ signal: limited }), overdue.promise]);
   } catch (error) {
     signal.throwIfAborted();
-    throw limited.aborted ? new UserError("It didn't answer in time", { code: "timeout" }) : error;
+    if (limited.aborted) throw new UserError("It didn't answer in time", { code: "timeout" });
+    // Even a bug in one call must not leave the other nodes on. Its message may contain a secret.
+    throw error instanceof UserError ? error : new UserError("The call failed", { code: "unreachable", cause: error });
   }
 }
 
