@@ -3,7 +3,7 @@
 import type { Problem } from "../shared/errors.ts";
 
 const names: readonly string[] = [
-  ...["setup", "uninstall", "migrate", "init", "renew", "doctor"],
+  ...["setup", "uninstall", "migrate", "init", "renew", "doctor", "shutdown-cluster"],
   ...["validate", "redact", "completion"],
 ];
 

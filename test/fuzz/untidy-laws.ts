@@ -93,7 +93,9 @@ export class UntidyLaws {
     const message = `${state}: ${reason?.message}`;
     assert(this.#broken.length === 0, this.#broken[0]);
     assert(["succeeded", "paused", "refused"].includes(state), message);
-    assert(!nodes.some((node) => node.state === "failed"), `a node has failed, ${message}`);
+    // A worker that is switched off after its change can't be told from one that the change has taken offline.
+    const wasOff = (name: string) => this.#troubles.secondsSince(`off ${name}`, startedAt) > 0;
+    assert(!nodes.some(({ name, state }) => state === "failed" && !wasOff(name)), `a node has failed, ${message}`);
     assert(!this.#world.nodes.some(isDrained), `a node stays cordoned, ${message}`);
 
     const unsure = [...this.#unanswered].flatMap((what) => targetOf(what) ?? []);
@@ -104,6 +106,7 @@ export class UntidyLaws {
     else this.#firstStartedAt ??= startedAt;
     if (state !== "paused" || (reason?.code === timeLimitCode && this.#schedule.jobMinutes)) return;
     if (unsure.some((name) => message.includes(`${name} does not answer`))) return;
+    if (nodes.some(({ name }) => wasOff(name) && message.includes(`${name} became unhealthy after`))) return;
 
     const hasLasted = ({ trouble, seconds }: Cause) =>
       this.#troubles.secondsSince(trouble, startedAt) >= seconds - unseenMs / 1000;
