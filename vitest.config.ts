@@ -3,7 +3,13 @@ import { resolve } from "node:path";
 import { defineConfig, type TestUserConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 import { programVariables } from "./test/real/support/programs.ts";
-import { findSampledFiles, journeyFiles, journeySample, longestFiles } from "./test/support/journey-files.ts";
+import {
+  findSampledFiles,
+  journeyFiles,
+  journeySample,
+  longestFiles,
+  nightlyFiles,
+} from "./test/support/journey-files.ts";
 import { chooseSafetyArea, slowSafetyTests } from "./test/support/safety-areas.ts";
 import { SummaryReporter } from "./test/support/summary-reporter.ts";
 
@@ -80,7 +86,9 @@ function suiteOf(mode: string): TestUserConfig {
       silent: "passed-only",
     };
   }
-  if (mode === "journeys") return { include: [...journeyFiles, ...findSampledFiles()], execArgv };
+  if (mode === "journeys")
+    return { include: [...journeyFiles, ...findSampledFiles()], exclude: nightlyFiles, execArgv };
+  if (mode === "nightly") return { include: nightlyFiles, execArgv };
   if (mode === "sample") return { include: journeySample, execArgv };
   if (mode === "real") {
     // A real server may need the full pause between two attempts.

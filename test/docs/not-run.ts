@@ -14,7 +14,7 @@ export const notRun: readonly (readonly [lines: RegExp, reason: string])[] = [
   [/^LAG_SEEDS=/, "it takes an hour; test/journeys/lagging-github.test.ts runs one seed"],
   [/^PROPERTY_SEED=/, "it runs a test file again; .ci/run runs that file with the default seed"],
   [/^npm run test:talos\b/, "it needs a throw-away cluster; test/journeys/talos-suite.test.ts runs it"],
-  [/^npm run test:(coverage|mutations)$/, "they run the tests again, for minutes or hours"],
+  [/^npm run test:(coverage|mutations|nightly)$/, "they run the tests again, for minutes or hours"],
   [/^node dist\/bot\/index\.mjs$/, "it runs until you stop it; test/release/package.test.ts starts it"],
   [/^node \.\.\/\S+ setup\b/, "they wait for a terminal or a browser; test/cli/setup/ plays both"],
   [/^talos-chatops setup --compose$/, "it waits for a browser; test/journeys/tutorial.test.ts plays one"],

@@ -25,6 +25,17 @@ export const journeyFiles = [
   "operations/{bootstrap/{helmfile,objects},new-pods,time-limit}",
 ].map((pattern) => `test/${pattern}.test.ts`);
 
+/**
+ * The slow files that only `npm run test:nightly` runs, to keep `.ci/run` within its hour.
+ *
+ * They test our own tools, or repeat over a longer time or more faults what other files check on every change.
+ */
+export const nightlyFiles = [
+  "journeys/{test-github,talos-suite,four-weeks}",
+  "playground/demo/accidents",
+  "fuzz/outages",
+].map((pattern) => `test/${pattern}.test.ts`);
+
 /** The slow files that `npm run quick` runs: the main path, each other way to a node, a revert and setup. */
 export const journeySample = ["main-path", "journeys/{chatops,merge,operate-killed,bad-change,setup}", "cli/diff"].map(
   (pattern) => `test/${pattern}.test.ts`,
@@ -33,10 +44,6 @@ export const journeySample = ["main-path", "journeys/{chatops,merge,operate-kill
 /** They start first, so that a run doesn't end with one busy worker. */
 export const longestFiles = [
   "journeys/promises",
-  "journeys/test-github",
-  "playground/demo/accidents",
-  "journeys/four-weeks",
-  "journeys/talos-suite",
   "journeys/merge-approval",
   "journeys/time-limit",
   "journeys/first-day",

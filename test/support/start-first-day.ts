@@ -126,7 +126,7 @@ export async function startFirstDay({
     },
     say(issue: Issue, body: string, author = "alice", options?: TriggerOptions) {
       // A command must be newer than the commit that it refers to.
-      const timestamp = new Date(Date.now() - 86_400_000).toISOString();
+      const timestamp = new Date(Date.now() - 7 * 86_400_000).toISOString();
       for (const push of repository.activity) Object.assign(push, { timestamp });
       const comment = world.comment(issue, { author, body });
       return trigger(commentEvent({ ...from, sender: comment.user }, { issue, comment }), options);
