@@ -39616,6 +39616,7 @@ var package_default = {
     test: "vitest run --mode fast",
     "test:sample": "vitest run --mode sample",
     "test:journeys": "vitest run --mode journeys",
+    "test:nightly": "vitest run --mode nightly",
     "test:real": "node scripts/install-programs.ts && vitest run --mode real",
     "test:talos": "node test/real-talos/run.ts",
     "test:github": "node test/real-github/run.ts",
@@ -42383,7 +42384,7 @@ function readQuoted(line, start, closingQuotes) {
 
 // src/chatops/terminal-commands.ts
 var names2 = [
-  ...["setup", "uninstall", "migrate", "init", "renew", "doctor"],
+  ...["setup", "uninstall", "migrate", "init", "renew", "doctor", "shutdown-cluster"],
   ...["validate", "redact", "completion"]
 ];
 function adviseOnTerminal(name2) {
