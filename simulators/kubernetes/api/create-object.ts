@@ -1,5 +1,5 @@
-import { namespaceKind } from "../objects/built-in-kinds.ts";
-import { type Json, type JsonObject, without } from "../objects/json.ts";
+import { namespaceKind, podKind, quotaKind } from "../objects/built-in-kinds.ts";
+import { asObject, type Json, type JsonObject, without } from "../objects/json.ts";
 import type { KubeObject } from "../objects/kube-object.ts";
 import type { ResourceKind } from "../objects/resource-kind.ts";
 import { alreadyExists, badRequest, forbidden, notFound } from "../objects/status-error.ts";
@@ -31,6 +31,8 @@ export function createObject(
 /** Defaults and validates a new object, for any verb. */
 export function prepareCreate(api: ApiState, kind: ResourceKind, given: KubeObject): KubeObject {
   checkNamespace(api, kind, given);
+  if (kind === podKind && isQuotaUsed(api, given.metadata.namespace ?? ""))
+    throw forbidden(kind, given.metadata.name, "exceeded quota");
   const {
     generation: _,
     deletionTimestamp: _deletion,
@@ -78,6 +80,12 @@ function checkNamespace({ store }: ApiState, kind: ResourceKind, { metadata }: K
       { reason: "NamespaceTerminating", message: `namespace ${name} is being terminated`, field: "metadata.namespace" },
     );
   }
+}
+
+/** Checks whether a ResourceQuota leaves no room for another pod in the namespace. */
+export function isQuotaUsed({ store }: ApiState, namespace: string): boolean {
+  const limits = store.list(quotaKind, namespace).map(({ spec }) => Number(asObject(asObject(spec)["hard"])["pods"]));
+  return limits.some((limit) => store.list(podKind, namespace).length >= limit);
 }
 
 /** Empty maps and strings count as unset. */

@@ -2,8 +2,8 @@
 
 import { createHash } from "node:crypto";
 import type { ApiState } from "../api/api-state.ts";
-import { createObject } from "../api/create-object.ts";
-import { podKind, quotaKind } from "../objects/built-in-kinds.ts";
+import { createObject, isQuotaUsed } from "../api/create-object.ts";
+import { podKind } from "../objects/built-in-kinds.ts";
 import { asObject, type JsonObject } from "../objects/json.ts";
 import type { KubeObject } from "../objects/kube-object.ts";
 import { type Pod, podSchema, viewAs } from "../objects/shapes.ts";
@@ -52,11 +52,6 @@ export function createPod(api: ApiState, owner: KubeObject, { name, nodeName, la
   };
   const write = { manager: "kube-controller-manager", dryRun: false, subresource: "" };
   createObject(api, podKind, namespace, body, write);
-}
-
-function isQuotaUsed({ store }: ApiState, namespace: string): boolean {
-  const limits = store.list(quotaKind, namespace).map(({ spec }) => Number(asObject(asObject(spec)["hard"])["pods"]));
-  return limits.some((limit) => store.list(podKind, namespace).length >= limit);
 }
 
 /** The value of `pod-template-hash` or `controller-revision-hash`. */

@@ -6,6 +6,7 @@ import { observedCluster } from "../../../support/observed-cluster.ts";
 import { workload } from "./objects.ts";
 import { abortable, type OpenServer, openNamespace, type TestNamespace } from "./open-namespace.ts";
 import { addNode, listPods, nodeObject, runPods, syncPods } from "./play-kubelets.ts";
+import { refusePods } from "./refuse-pods.ts";
 
 /** What the controllers make of an app after a drain, and what we conclude from that. */
 export function describeApps(openServer: OpenServer): void {
@@ -93,14 +94,6 @@ async function startApp(openServer: OpenServer, kind: string) {
     return status;
   };
   return { scene, app, other, drain, readStatus };
-}
-
-async function refusePods(scene: TestNamespace): Promise<void> {
-  const hard = { pods: "0" };
-  const quota = { apiVersion: "v1", kind: "ResourceQuota", metadata: { name: "none" }, spec: { hard } };
-  await scene.apply(quota);
-  // The API server enforces the status, which a controller would write a moment later.
-  await scene.patch(quota, { status: { hard, used: { pods: "1" } } }, "/status");
 }
 
 async function changeTemplate(scene: TestNamespace, app: ManifestObject): Promise<void> {

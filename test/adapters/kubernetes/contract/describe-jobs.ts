@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { abortable, mergePatch, type OpenServer, openNamespace, type TestNamespace } from "./open-namespace.ts";
 import { addNode, listPods, syncPods } from "./play-kubelets.ts";
+import { refusePods } from "./refuse-pods.ts";
 
 /** Creating, reading and deleting Jobs. Their logs need a kubelet, so test/real/whole-cluster.test.ts reads those. */
 export function describeJobs(openServer: OpenServer): void {
@@ -28,8 +29,7 @@ export function describeJobs(openServer: OpenServer): void {
 
     test("says why a pod is refused", async () => {
       const scene = await openNamespace(openServer);
-      const spec = { hard: { pods: "0" } };
-      await scene.apply({ apiVersion: "v1", kind: "ResourceQuota", metadata: { name: "none" }, spec });
+      await refusePods(scene);
       const { read } = await createJob(scene);
       await expect.poll(read).toEqual({ kind: "pending", reason: expect.stringMatching(/^FailedCreate: .*forbidden/) });
     });
