@@ -2,6 +2,7 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { createServer as createHttpServer } from "node:http";
 import { type AddressInfo, createServer, type Server } from "node:net";
 import { join } from "node:path";
 import { createAuthority } from "../simulators/certificates/authority.ts";
@@ -75,7 +76,9 @@ interface Setup {
 async function prepare(): Promise<Setup> {
   const root = writeSingleTemplate();
   const node = createServer((socket) => socket.on("error", () => socket.destroy())).listen(0, "127.0.0.1");
-  await once(node, "listening");
+  // A push first looks for pull requests that it has left behind. The measurement ends before any other answer counts.
+  const github = createHttpServer((_, response) => response.setHeader("content-type", "application/json").end("[]"));
+  await Promise.all([once(node, "listening"), once(github.listen(0, "127.0.0.1"), "listening")]);
   const endpoint = `127.0.0.1:${(node.address() as AddressInfo).port}`;
   const authority = createAuthority({ organization: "talos" });
   const client = authority.issueClient({ roles: ["os:admin"] });
@@ -97,14 +100,14 @@ async function prepare(): Promise<Setup> {
     ...event("push", { ref: "refs/heads/main", after: sha, repository: { default_branch: "main" } }),
     GITHUB_REF: "refs/heads/main",
     GITHUB_REPOSITORY: "acme/home-ops",
-    // A closed port. The measurement ends before the first GitHub call.
-    GITHUB_API_URL: "http://127.0.0.1:9",
+    GITHUB_API_URL: `http://127.0.0.1:${(github.address() as AddressInfo).port}`,
     "INPUT_GITHUB-TOKEN": "none",
     INPUT_ROOT: root,
     INPUT_TALOSCONFIG: join(root, "talosconfig"),
   };
   const close = () => {
     node.close();
+    github.close();
     rmSync(root, { recursive: true });
   };
   return {
