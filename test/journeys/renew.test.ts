@@ -202,6 +202,17 @@ describe.concurrent("renew", () => {
     for (const { stored, own, old } of [right, wrong]) expect([...stored(), own()]).toEqual([old, old, old]);
   });
 
+  test("gives the workflows access after a rotation, before the repository has the new CA", async () => {
+    const { scene, old, cli, stored, own } = await startAged(3, createAuthority());
+
+    const run = await cli("renew --yes");
+
+    expect(run, run.stderr).toMatchObject({ code: 0 });
+    const [secret = ""] = stored();
+    expect([daysLeftOf(secret), own()]).toEqual([365, old]);
+    expect(certificateOf(secret).verify(new X509Certificate(scene.cluster.authority.certificate).publicKey)).toBe(true);
+  });
+
   test("stores no certificate where a writer could read it", async () => {
     const { scene, old, cli, stored } = await startAged(3, undefined, "bob");
     const { world, repository } = scene;

@@ -4,18 +4,10 @@ import { signCertificate } from "../../adapters/talos/talosconfig/sign-certifica
 import type { Cluster, Node } from "../../desired/cluster/cluster.ts";
 import { UserError } from "../../shared/errors.ts";
 import { probeNodes } from "../doctor/examine-talos.ts";
-import { workflowAccess } from "../setup/plan-secrets.ts";
+import { type IssuedContext, workflowAccess } from "../setup/find-issuer.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import type { FoundAuthority } from "./find-authority.ts";
 import type { OwnContext } from "./own-context.ts";
-
-export interface IssuedContext {
-  /** The context in talosconfig format, including the private key. */
-  readonly entry: { readonly endpoints: readonly string[] } & Readonly<Record<"ca" | "crt" | "key", string>>;
-  readonly expires: Date;
-  /** The name of a node that accepted the certificate. */
-  readonly acceptedBy: string;
-}
 
 /**
  * Creates a talosconfig context with a new certificate.

@@ -23,7 +23,7 @@ export interface OwnContext {
 /**
  * Finds the user's context for the cluster. If there is none, prints the reason and returns undefined.
  *
- * A context that trusts another CA belongs to another cluster, regardless of its name.
+ * A context that trusts another CA than the repository's isn't renewed, regardless of its name.
  */
 export async function findOwnContext(
   call: CommandCall,
@@ -36,7 +36,7 @@ export async function findOwnContext(
     if (trusts(context, authority)) return { path, context, certificate: readCertificate(context, new Date()) };
 
     call.output.say(
-      `note: The context ${context.name} of ${path} isn't used: it trusts a different CA than ${cluster.name}.`,
+      `note: The context ${context.name} of ${path} isn't renewed: it trusts a different CA than the repository has for ${cluster.name}.`,
     );
   } catch (error) {
     if (!(error instanceof UserError)) throw error;

@@ -3,8 +3,9 @@ import type { TalosAuthority } from "../../adapters/talos/talosconfig/read-autho
 import { signCertificate } from "../../adapters/talos/talosconfig/sign-certificate.ts";
 import type { Cluster, Settings } from "../../desired/cluster/cluster.ts";
 import { readSettings } from "../../desired/settings/read-settings.ts";
-import { UserError } from "../../shared/errors.ts";
+import { ignoreUserError, UserError } from "../../shared/errors.ts";
 import { isDueForRenewal } from "../../shared/renewal.ts";
+import { findIssuer, type IssuedContext, workflowAccess } from "../setup/find-issuer.ts";
 import {
   formatContexts,
   listPlaces,
@@ -12,14 +13,13 @@ import {
   planGuarding,
   secretTargetFor,
   whyNoContexts,
-  workflowAccess,
 } from "../setup/plan-secrets.ts";
 import type { SetupState } from "../setup/setup-state.ts";
 import type { SetupStep } from "../setup/setup-step.ts";
 import { type Exposure, readBranchGuard, readPlace, whyUnguarded } from "../setup/why-unguarded.ts";
 import type { CommandCall } from "../terminal/command.ts";
 import { findAuthority } from "./find-authority.ts";
-import { type IssuedContext, issueContext } from "./issue-context.ts";
+import { issueContext } from "./issue-context.ts";
 import { findOwnContext, type OwnContext, replaceOwnCertificate } from "./own-context.ts";
 
 interface Renewal {
@@ -50,10 +50,22 @@ export async function planRenewal(call: CommandCall, state: SetupState): Promise
   for (const cluster of clusters) {
     const found = await findAuthority(call, cluster, state);
     const own = await findOwnContext(call, cluster, found.authority);
-    renewals.push({ cluster, authority: found.authority, own, issued: await issueContext(call, cluster, found, own) });
+    const rotated = own === undefined ? await issueByNode(call, state, cluster) : undefined;
+    const issued = rotated ?? (await issueContext(call, cluster, found, own));
+    renewals.push({ cluster, authority: found.authority, own, issued });
   }
 
   return [...(await planSecret(call, state, settings, renewals)), ...renewals.flatMap(planOwnContext)];
+}
+
+/**
+ * Lets a node issue the certificate, if the nodes accept a talosconfig that doesn't trust the repository's CA.
+ *
+ * That is the state after a rotation. The pull request with the new CA gets no plan until the workflows can connect.
+ */
+async function issueByNode(call: CommandCall, { local }: SetupState, cluster: Cluster) {
+  const issuer = await findIssuer(call, local, cluster).catch(ignoreUserError);
+  return issuer?.issue();
 }
 
 /**

@@ -1,23 +1,19 @@
 /** Plans the secrets that the workflows need in each environment. `setup` never replaces an existing secret. */
 
-import { parse } from "yaml";
+import pMap from "p-map";
 import { listEnvironmentSecrets, listSecretNames, writeSecret } from "../../adapters/github/configure-repository.ts";
 import { readEnvironmentRules } from "../../adapters/github/environment.ts";
-import type { TalosConnection } from "../../adapters/talos/connect-talos.ts";
-import type { Cluster, Node } from "../../desired/cluster/cluster.ts";
+import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { credentialsOf } from "../../desired/cluster/runner-needs.ts";
-import { identifyNodes } from "../../desired/layouts/identify-nodes.ts";
-import { openTalos } from "../../open-cluster.ts";
 import { UserError } from "../../shared/errors.ts";
 import { testUrl } from "../doctor/examine-notifications.ts";
-import { noteUnsupportedNodes, probeNodes } from "../doctor/examine-talos.ts";
 import { findingsOf } from "../doctor/finding.ts";
 import type { CommandCall } from "../terminal/command.ts";
-import { clusterOptions, openContext, type Repository, withContextOption } from "../terminal/open-repository.ts";
-import { showNotes } from "../terminal/show-error.ts";
+import type { Repository } from "../terminal/open-repository.ts";
 import { type Creation, secretCreation } from "./creation.ts";
 import { askCredential, type Credential } from "./credentials/ask-credential.ts";
 import type { CredentialContext } from "./credentials/try-credential.ts";
+import { findIssuer, workflowAccess } from "./find-issuer.ts";
 import { environmentsOf } from "./plan-environments.ts";
 import type { SetupLayout } from "./plan-settings.ts";
 import { type Runner, tailscaleSecrets } from "./runner.ts";
@@ -45,13 +41,6 @@ interface MissingSecret extends SecretTarget {
   readonly name: string;
   readonly creates: readonly Creation[];
 }
-
-/**
- * The role and lifetime of the workflows' certificate. Only os:admin can read a machine config.
- *
- * See Talos v1.13.9, internal/app/resources/access.go and pkg/machinery/resources/config/machine_config.go.
- */
-export const workflowAccess = { roles: ["os:admin"], hours: 365 * 24 } as const;
 
 /** Lists the names of the secrets that the settings and the runner need. */
 export function neededSecrets({ clusters, usesSops }: SetupLayout, runner: Runner | undefined): readonly string[] {
@@ -206,7 +195,8 @@ async function planTalosconfig(
   try {
     const issuers = await Promise.all(clusters.map((cluster) => findIssuer(call, local, cluster)));
     const brief = [`Create secrets in ${where}`, "TALOSCONFIG (os:admin, valid for one year)"] as const;
-    const apply = async () => store(formatContexts(await Promise.all(issuers.map((issue) => issue()))));
+    const issueAll = () => pMap(issuers, async ({ cluster, issue }) => [cluster, (await issue()).entry] as const);
+    const apply = async () => store(formatContexts(await issueAll()));
     return { ...step, brief, apply };
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
@@ -232,34 +222,4 @@ export function whyNoContexts(call: CommandCall, clusters: readonly Cluster[], c
 export function formatContexts(entries: readonly (readonly [Cluster, object])[]): string {
   const contexts = entries.map(([cluster, entry]) => [cluster.context ?? cluster.name, entry] as const);
   return JSON.stringify({ context: contexts[0]?.[0], contexts: Object.fromEntries(contexts) });
-}
-
-/**
- * Finds a reachable control plane node that can issue a talosconfig.
- *
- * @returns a function that issues the cluster's context
- */
-async function findIssuer(call: CommandCall, local: Repository, cluster: Cluster) {
-  const target = withContextOption(cluster, call);
-  const withTalos = async <Result>(work: (talos: TalosConnection) => Promise<Result>) => {
-    const talos = await openTalos(target, clusterOptions(call, local));
-    return work(talos).finally(() => talos.close());
-  };
-
-  const identified = await identifyNodes(cluster, await openContext(call, cluster, local));
-  const nodes = identified.filter((node): node is Node => !("error" in node) && node.role === "controlplane");
-  const answers = await withTalos((talos) => probeNodes(talos, nodes, call));
-  showNotes(noteUnsupportedNodes(answers), call.output);
-
-  const node = nodes.find((_, index) => answers[index]?.problem === undefined);
-  if (node === undefined)
-    throw new UserError(`No control plane node of the cluster ${cluster.name} is reachable from here`, {
-      code: "unreachable",
-    });
-
-  return async () => {
-    const { text } = await withTalos((talos) => talos.issueTalosconfig(node, workflowAccess, call));
-    const issued = parse(text);
-    return [cluster, issued.contexts[issued.context]] as const;
-  };
 }
