@@ -35,8 +35,9 @@ export function findSymptom(code: string): HelpEntry | undefined {
   return title === undefined ? undefined : { title, path: `troubleshooting.md#${anchor}` };
 }
 
-/** Finds the best entry for any code: its symptom, or else its row among the error codes. */
+/** Finds the best entry for any code: its guide, its symptom, or else its row among the error codes. */
 export function findHelp(code: string): HelpEntry {
+  if (code === "key_in_use") return { title: "Rotate keys", path: "guides/rotate-keys.md" };
   return findSymptom(code) ?? { title: "Error codes", path: `reference/errors.md#${encodeURIComponent(code)}` };
 }
 

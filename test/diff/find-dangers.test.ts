@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { createAuthority } from "../../simulators/certificates/authority.ts";
 import { parseSecretsBundle } from "../../src/desired/layouts/read-secrets-bundle.ts";
 import {
   type CurrentNode,
@@ -46,6 +47,8 @@ function inConfig(live: MachineConfig, config: MachineConfig, role: Role = "cont
 const issuedBy = (issuer: string, endpoint = "https://a") =>
   `cluster: {controlPlane: {endpoint: "${endpoint}"}, apiServer: {extraArgs: {service-account-issuer: "${issuer}"}}}`;
 
+const [oldCa, newCa] = [2024, 2026].map((year) => btoa(createAuthority({ notBefore: new Date(year, 0) }).certificate));
+
 const dangerous: readonly (readonly [change: string, live: string, desired: string])[] = [
   ["ingress filter", "", kind("NetworkLinkIngressConfig", "name: eth0")],
   ["MTU", "", "machine: {network: {interfaces: [{interface: eth0, mtu: 9000}]}}"],
@@ -54,11 +57,14 @@ const dangerous: readonly (readonly [change: string, live: string, desired: stri
   ["Talos CA", ...edit("machine.ca.crt")],
   ["Talos CA", "", root("machine.acceptedCAs", "[{crt: YQ==}]")],
   ["Kubernetes CA", root("cluster.ca.crt", "YQ=="), kind("KubeAPIServerCAConfig", "acceptedCAs: [b]")],
+  ["older Talos CA", ...edit("machine.ca.crt", newCa, oldCa)],
+  ["older Kubernetes CA", ...edit("cluster.ca.crt", newCa, oldCa)],
   ["etcd CA", ...edit("cluster.etcd.ca.key")],
   ["aggregator CA", ...edit("cluster.aggregatorCA.key")],
   ["service account key", ...edit("cluster.serviceAccount.key")],
-  ["Kubernetes Secrets", root("cluster.aescbcEncryptionSecret", "a"), ""],
-  ["Kubernetes Secrets", root("cluster.secretboxEncryptionSecret", "a"), secretbox("key1")],
+  ["lacks the key", root("cluster.aescbcEncryptionSecret", "a"), ""],
+  ["lacks the key", root("cluster.secretboxEncryptionSecret", "a"), secretbox("key1")],
+  ["encryption of Kubernetes Secrets", "", root("cluster.secretboxEncryptionSecret", "a")],
   ["join token", "{machine: {token: a}, cluster: {token: b}}", "{machine: {token: b}, cluster: {token: a}}"],
   ["ID or secret", ...edit("cluster.secret")],
   ["cluster's name", root("cluster.clusterName", "a"), kind("KubeClusterConfig", "clusterName: b")],

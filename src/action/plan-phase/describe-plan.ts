@@ -55,6 +55,7 @@ export function describePlan(plan: OperationPlan, context: ForecastContext) {
     },
     objects,
     conflicts,
+    lacksKeys: findings.some(({ code }) => code === "key_in_use"),
     failedChanges: findings.filter(isFailedChange),
     losses: findings.filter(isLoss),
     warnings: listWarnings(findings, context),

@@ -82,7 +82,8 @@ async function reportLiveDiff(diff: PlannedDiff, comparison: Comparison, job: Jo
   const newlyUnreachable = unreachable.filter((name) => !alreadyNotified?.includes(name));
   if (comparison.notifiesUsers) {
     await reportUnreachable(findUnexplainedOutages(newlyUnreachable, explanations), comparison, job);
-    await reportNewDrift(differences, { ...diff, push: explanations.push, failedChanges }, cluster, job);
+    const keyRefusal = safe.nodes.flatMap(({ notes }) => notes).find(({ code }) => code === "key_in_use");
+    await reportNewDrift(differences, { ...diff, push: explanations.push, failedChanges, keyRefusal }, cluster, job);
   }
 
   // This must follow the reports above, because posting them changes what `hasNotifiedUsers` returns.
@@ -184,7 +185,8 @@ async function reportNewDrift(
     issue: diffText,
     push,
     failedChanges,
-  }: Pick<PlannedDiff, "issue"> & Pick<Explanations, "push"> & Pick<DriftReport, "failedChanges">,
+    keyRefusal,
+  }: Pick<PlannedDiff, "issue"> & Pick<Explanations, "push"> & Pick<DriftReport, "failedChanges" | "keyRefusal">,
   cluster: Cluster,
   { publisher }: Job,
 ): Promise<void> {
@@ -207,7 +209,7 @@ async function reportNewDrift(
   const wasNotifiedByPush = stuckPush && abandoned.length === 0;
   const people = wasNotifiedByPush ? [] : await publisher.usersToMention(requesters);
   const diff = publisher.isPublished ? undefined : diffText; // left out where anyone can read the report
-  const report = { nodes: differing, abandoned, people, stuckPush, failedChanges, diff };
+  const report = { nodes: differing, abandoned, people, stuckPush, keyRefusal, failedChanges, diff };
   // A new incident ID gets a new comment, so the requester of each newly abandoned trial is notified.
   const incident = abandoned.map(({ pullRequest }) => pullRequest).join() || undefined;
   const body = renderDrift(report, { ...aboutCluster(cluster), ...publisher.links });

@@ -7,10 +7,12 @@ import type { Origin } from "../../talos/tree/config-node.ts";
 /** A row of the table in docs/reference/consents.md. */
 export interface DangerRule {
   /**
-   * The required `--allow` value. Only access rules may omit it: their changes are shown first, and a merge can approve
-   * them.
+   * The required `--allow` value. Only refusals and access rules may omit it. The changes of an access rule are shown
+   * first, and a merge can approve them.
    */
   readonly consent?: ConsentName;
+  /** No consent allows the change, because it takes away a key that the cluster is using. */
+  readonly isRefused?: true;
   /** Describes the change, as a sentence without a final period. */
   readonly change: string;
   readonly reason: string;
@@ -29,9 +31,11 @@ export interface Danger {
   readonly origin?: Origin;
 }
 
-/** Turns a danger into a warning that names the consent it needs. */
+/** Turns a danger into a warning that names the consent it needs, or into an error if no consent allows it. */
 export function describeDanger(danger: Danger): Note {
-  const { reason, consent } = danger.rule;
+  const { reason, consent, isRefused } = danger.rule;
+  if (isRefused) return { ...explainDanger(danger), code: "key_in_use", severity: "error" };
+
   const hint = `${reason} The command requires \`--allow ${consent}\`. Automatic sync won't apply this change.`;
   return { ...explainDanger(danger), hint };
 }

@@ -137,13 +137,17 @@ export function warnOfBootDangers({ node, config }: Pick<DesiredState, "node" | 
 /** Finds the dangers of a new config for a node with this role. */
 export function findConfigDangers(role: Node["role"], configs: ConfigPair): readonly Danger[] {
   const pair = { ...configs, live: withNamesFromGit(configs) };
-  return configRules
+  const dangers = configRules
     .filter(({ isControlPlaneOnly }) => role === "controlplane" || !isControlPlaneOnly)
     .flatMap((rule) => {
       const values = rule.find(pair);
       const places = new Set(values.map(({ place }) => place));
       return values.length === 0 ? [] : [{ rule, place: [...places].join(", "), origin: values[0]?.origin }];
     });
+
+  // Beside a refusal, an offer of `--allow keys` would suggest the very change that is refused.
+  const hasRefusal = dangers.some(({ rule }) => rule.isRefused);
+  return hasRefusal ? dangers.filter(({ rule }) => rule.consent !== "keys") : dangers;
 }
 
 /**

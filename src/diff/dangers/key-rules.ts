@@ -1,10 +1,32 @@
-import type { MachineConfig } from "../../talos/tree/machine-config.ts";
 import { apiServerFlag, at, type ConfigRule, changed, lost } from "./config-rule.ts";
-import { textBelow, valuesAt, valuesBelow, type WatchedValue } from "./watched-value.ts";
+import { findLostWriteKeys, readEncryptionKeys } from "./encryption-keys.ts";
+import { findOlderAuthority } from "./find-older-authority.ts";
 
 const authorityIn = (kind: string) => [`${kind}:issuingCA.cert`, `${kind}:issuingCA.key`, `${kind}:acceptedCAs.*`];
 
+const guide = "docs/guides/rotate-keys.md";
+
+/** Refuses a CA from before a rotation. `section` has the CA in the root document, and `kind` in a document of its own. */
+function refuseOlder(name: string, section: string, kind?: string): ConfigRule {
+  return {
+    isRefused: true,
+    change: `The repository has an older ${name} than the nodes`,
+    reason: `The old CA may have leaked, so it is never put back. Store the nodes' CA in Git or your secret store, as described in ${guide}.`,
+    find: findOlderAuthority(section, kind),
+  };
+}
+
 export const keyRules: readonly ConfigRule[] = [
+  refuseOlder("Talos CA", "machine"),
+  refuseOlder("Kubernetes CA", "cluster", "KubeAPIServerCAConfig"),
+  {
+    isRefused: true,
+    isSafeToRevert: true,
+    change: "The repository lacks the key that encrypts Kubernetes Secrets on the nodes",
+    reason: `Without that key, every Secret becomes unreadable. Keep the nodes' key in the config, and replace it in steps, as described in ${guide}.`,
+    isControlPlaneOnly: true,
+    find: findLostWriteKeys,
+  },
   {
     consent: "keys",
     change: "The Talos CA changes",
@@ -46,9 +68,9 @@ export const keyRules: readonly ConfigRule[] = [
   {
     consent: "keys",
     change: "The encryption of Kubernetes Secrets changes",
-    reason: "An API server can read a Secret only with the key that wrote it, under the same name.",
+    reason: `An API server can read a Secret only with the key that wrote it, under the same name. See ${guide}.`,
     isControlPlaneOnly: true,
-    find: changed(encryptionKeys, at(apiServerFlag("encryption-provider-config"))),
+    find: changed(readEncryptionKeys, at(apiServerFlag("encryption-provider-config"))),
   },
   {
     consent: "keys",
@@ -65,28 +87,3 @@ export const keyRules: readonly ConfigRule[] = [
     find: lost(at("cluster.id"), at("cluster.secret")),
   },
 ];
-
-/**
- * Reads each encryption key with its name and resources. Talos gives the root document's keys fixed names.
- * See Talos v1.14.0-rc.1, internal/app/machined/pkg/controllers/k8s/internal/k8stemplates/apiserver.go.
- *
- * Both forms must give the same text, `<resources> <provider> <name> <secret>`, so that moving a key isn't a change.
- */
-function encryptionKeys(config: MachineConfig): readonly WatchedValue[] {
-  const inRoot = Object.entries({ secretbox: "key2", aescbc: "key1" }).flatMap(([provider, name]) =>
-    valuesAt(config, `cluster.${provider}EncryptionSecret`).map((secret) => {
-      return { ...secret, text: `secrets ${provider} ${name} ${secret.text}` };
-    }),
-  );
-
-  const inDocument = valuesAt(config, "KubeEtcdEncryptionConfig:config.resources.*").flatMap((entry) => {
-    const keys = ["secretbox", "aescbc", "aesgcm"].flatMap((provider) =>
-      valuesBelow(entry, `providers.*.${provider}.keys.*`).map(
-        (key) => `${provider} ${textBelow(key, "name")} ${textBelow(key, "secret")}`,
-      ),
-    );
-    const plugins = valuesBelow(entry, "providers.*.kms.name").map(({ text }) => `kms ${text}`);
-    return [...keys, ...plugins].map((key) => ({ ...entry, text: `${textBelow(entry, "resources")} ${key}` }));
-  });
-  return [...inRoot, ...inDocument];
-}

@@ -30,6 +30,13 @@ export const configCodes = {
     when: "the plan has a [dangerous change](../guides/commands.md)",
     fix: "Revert it, or add the `--allow` flag shown in the error.",
   },
+  key_in_use: {
+    isSurprise: false,
+    areas: [],
+    severity: "error",
+    when: "the repository has an older CA than the nodes, or lacks the key that encrypts their Secrets",
+    fix: "[Store the nodes' keys](../guides/rotate-keys.md) in Git or your secret store.",
+  },
   grants_access: {
     isSurprise: false,
     areas: [],

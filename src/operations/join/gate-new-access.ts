@@ -1,14 +1,17 @@
 import { configsOf, type Desired } from "../../desired/layouts/desire-nodes.ts";
 import { parseLiveConfig } from "../../diff/compare-node.ts";
-import { findGrantsOfNew } from "../../diff/dangers/find-dangers.ts";
+import { findConfigDangers, findGrantsOfNew } from "../../diff/dangers/find-dangers.ts";
 import { collectKeys } from "../../diff/dangers/secret-rules.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import type { Consents } from "../../health/intent.ts";
 import { renderControlPlane } from "../../plan/with-keys.ts";
-import { gateGrants } from "../engine/gates/gate-dangers.ts";
+import { gateGrants, gateRule } from "../engine/gates/gate-dangers.ts";
 import type { RecoverySource } from "../engine/recovery-plan.ts";
 
-/** Reports the access that a machine's first config grants beyond a running node's, preferably of the same role. */
+/**
+ * Compares a machine's first config with a running node's, preferably of the same role. Reports the further access that
+ * it grants, and refuses keys that the cluster has replaced.
+ */
 export async function gateNewAccess(
   [machine]: readonly Desired[],
   consents: Pick<Consents, "allow">,
@@ -28,9 +31,14 @@ export async function gateNewAccess(
   const controlPlaneConfigs = configsOf(await renderControlPlane([machine], context, cluster));
   const keys = collectKeys(controlPlaneConfigs, [current.config]);
   const grants = findGrantsOfNew({ ...machine.desired, keys }, current);
-  return gateGrants(
-    grants.map((grant) => ({ ...grant, node })),
-    consents,
-    redactor,
-  );
+  const dangers = findConfigDangers(node.role, { live: current.config, desired: machine.desired.config, hostname: "" });
+  const refusals = dangers.filter(({ rule }) => rule.isRefused);
+  return [
+    ...refusals.flatMap(({ rule, place }) => gateRule(rule, [`${node.name}: ${place}`], consents)),
+    ...gateGrants(
+      grants.map((grant) => ({ ...grant, node })),
+      consents,
+      redactor,
+    ),
+  ];
 }

@@ -1,6 +1,7 @@
 /** The messages of the nightly drift check. */
 
 import type { Cluster } from "../../desired/cluster/cluster.ts";
+import type { SafeNote } from "../../diff/redaction/redacted.ts";
 import type { Availability } from "../../health/assess-availability.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import type { Notice } from "../../operations/ports/notifier.ts";
@@ -9,8 +10,8 @@ import { aboutCluster, commandBlock, completeHint, type HintSubject, inComment }
 import { describeAvailability } from "../describe-availability.ts";
 import { renderFailedChanges } from "../render-failed-changes.ts";
 import { statuses } from "../status.ts";
-import { escapeMarkdown } from "../text/escape-markdown.ts";
-import { link, mention, type ReportContext } from "../text/markdown.ts";
+import { escapeMarkdown, hintText } from "../text/escape-markdown.ts";
+import { helpText, link, mention, type ReportContext } from "../text/markdown.ts";
 
 export interface DriftReport {
   readonly nodes: readonly string[];
@@ -20,6 +21,8 @@ export interface DriftReport {
   readonly people: readonly string[];
   /** The name of a push that is blocked or requires approval, which users were already notified about. */
   readonly stuckPush?: string;
+  /** Why no sync can run: the repository lacks a key that the nodes are using, as after a rotation. */
+  readonly keyRefusal?: SafeNote;
   /** The redacted findings about the failed changes that a sync would retry. */
   readonly failedChanges?: readonly GateFinding[];
   /** The diff as Markdown. If undefined, the comment links to the run instead. */
@@ -28,21 +31,28 @@ export interface DriftReport {
 
 /** Renders the comment that reports drift. */
 export function renderDrift(
-  { nodes, abandoned = [], people, stuckPush, failedChanges = [], diff }: DriftReport,
+  { nodes, abandoned = [], people, stuckPush, keyRefusal, failedChanges = [], diff }: DriftReport,
   context: HintSubject & ReportContext,
 ): string {
   const others = nodes.filter((name) => !abandoned.some((trial) => trial.nodes.includes(name)));
   const titles = abandoned.map((trial) => describeTrial(trial.nodes, trial.pullRequest, "abandoned"));
   if (others.length > 0) titles.push(describeDiffering(others));
 
-  const next = stuckPush
-    ? `The sync of ${stuckPush} still requires action. See its comment for the next steps.`
-    : `The drift check didn't change any nodes. To apply the configuration from Git, comment:\n\n${commandBlock(["sync"], context)}\n\nTo keep a manual change instead, commit it first.`;
+  const next = keyRefusal ? explainRefusal(keyRefusal, context) : describeSync(stuckPush, context);
   const details = diff
     ? `Lines with \`-\` are live, and lines with \`+\` are in Git.\n\n${diff}`
     : `See ${link("the workflow run's summary", context.runUrl)} for the diff.`;
   const title = `${mention(people)} **${titles.join(". ")}.**`.trim();
   return [title, ...renderFailedChanges(failedChanges, context), next, details].join("\n\n");
+}
+
+function explainRefusal({ code, message, hint }: SafeNote, context: ReportContext): string {
+  return `${escapeMarkdown(message)}. ${hintText(hint ?? "")} ${helpText(code, context) ?? ""}`.trim();
+}
+
+function describeSync(stuckPush: string | undefined, subject: HintSubject): string {
+  if (stuckPush) return `The sync of ${stuckPush} still requires action. See its comment for the next steps.`;
+  return `The drift check didn't change any nodes. To apply the configuration from Git, comment:\n\n${commandBlock(["sync"], subject)}\n\nTo keep a manual change instead, commit it first.`;
 }
 
 /**

@@ -11,6 +11,7 @@ import { bold, codeSpan, escapeMarkdown, hintText } from "../text/escape-markdow
 import {
   alertBlock,
   bulletList,
+  composeKeyHelp,
   footerLine,
   link,
   linkRevision,
@@ -60,6 +61,7 @@ function render(operation: OperationPlanView, context: ReportContext, limits: Si
       ? [paragraph(`To run this plan, comment:\n\n${offerBlock(operation)}`, "the command")]
       : []),
     ...composeFindings(findings.rest),
+    ...composeKeyHelp(operation.findings, context),
     ...composeOrder(operation),
     ...composeFindings(findings.lines),
     ...composeObjects(operation.objects),

@@ -54,6 +54,8 @@ export interface SyncForecast extends Pick<Cluster, "after" | "soakSeconds"> {
   readonly blockers: readonly string[];
   /** What the sync would wait for, apart from its `warnings`. */
   readonly delays: readonly string[];
+  /** The repository lacks a key that the nodes are using, so no sync can run. */
+  readonly lacksKeys?: boolean;
   /** Why the gates couldn't be checked. */
   readonly unknown?: string;
 }
@@ -132,6 +134,7 @@ function subjectText(forecast: SyncForecast, { hasPending, hasTuppr }: BranchSta
   const what = hasPending ? "this plan and the pending changes" : "this plan";
   const comment = `comment ${codeSpan(`/talos ${command}`)}`;
 
+  if (forecast.lacksKeys) return `**Nothing can be synced until the repository has the nodes' keys**`;
   if (hasConflict(forecast)) {
     const merge = onMerge === "plan" ? "Merging won't apply any configs." : "After a merge, the sync will wait.";
     return `${merge} **To apply ${what}, disable the other upgrader first**, then ${comment}`;

@@ -5,7 +5,7 @@ import type { SafePlan } from "../../diff/redaction/redacted.ts";
 import { composeFindings } from "../render-findings.ts";
 import { composeObjects } from "../render-objects.ts";
 import { codeSpan } from "../text/escape-markdown.ts";
-import { footerLine, link, linkRevision, paragraph, type ReportContext } from "../text/markdown.ts";
+import { composeKeyHelp, footerLine, link, linkRevision, paragraph, type ReportContext } from "../text/markdown.ts";
 import { commentLimits, isCutOff, paginate, type SizeLimits, summaryLimits } from "../text/pack-pieces.ts";
 import { composeDiffs } from "./compose-diffs.ts";
 import { composeForecast, composeWarnings, describeApproval, type SyncForecast } from "./compose-forecast.ts";
@@ -61,6 +61,10 @@ function renderPages(plan: SafePlan, context: CommentContext, layout: SizeLimits
     ...composeFindings(forecast?.conflicts ?? []),
     ...composeLead(plan, context),
     ...(forecast ? [composeForecast(forecast, state), ...composeWarnings(forecast, state)] : []),
+    ...composeKeyHelp(
+      plan.nodes.flatMap(({ notes }) => notes),
+      context,
+    ),
     ...composeObjects(forecast?.objects),
     ...(pending ? [paragraph("### Changes in this pull request", "a heading")] : []),
     ...compose(own),

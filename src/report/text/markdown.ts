@@ -75,6 +75,15 @@ export function helpText(code: string, { docsUrl }: Pick<ReportContext, "docsUrl
   return docsUrl === undefined ? undefined : `For more help, see ${link(title, `${docsUrl}/${path}`)}.`;
 }
 
+/** Links to the guide for rotating keys, if one of these notes or findings refuses a key. Their hints can't have links. */
+export function composeKeyHelp(
+  problems: readonly { readonly code: string }[],
+  context: ReportContext,
+): readonly Piece[] {
+  const text = problems.some(({ code }) => code === "key_in_use") ? helpText("key_in_use", context) : undefined;
+  return text === undefined ? [] : [paragraph(text, "a link")];
+}
+
 /** Joins facts into a line of small print. */
 export function footerLine(facts: readonly string[], { runUrl }: ReportContext): string {
   const all = runUrl === undefined ? facts : [...facts, link("workflow run", runUrl)];

@@ -202,7 +202,9 @@ function describeManual(changes: readonly Change[], plan: OperationPlan, spec: O
   const message = `This ${verb} a manual change to ${nameChanges(changes.map(nameChange), plan)}`;
   const finding = { code: "changed_by_hand", message, evidence: [] } as const;
   const keep = "To keep that change, commit it first.";
-  if (spec.isReviewed) return [{ ...finding, severity: "warning", hint: keep }];
+  // Keys that were rotated with talosctl can't be overwritten, so that isn't offered.
+  const lacksKeys = plan.findings.some(({ code }) => code === "key_in_use");
+  if (spec.isReviewed || lacksKeys) return [{ ...finding, severity: "warning", hint: keep }];
 
   const overwrite = spec.previous
     ? "For a new plan that overwrites it, run `<command>`."

@@ -87,11 +87,13 @@ export function gateGrants(
   return [...warnings, ...[...byRule].flatMap(([rule, alike]) => gateRule(rule, nodesOf(alike), consents))];
 }
 
-function gateRule(
-  { consent, change, reason }: DangerRule,
+/** Requires the rule's consent, or refuses its change. */
+export function gateRule(
+  { consent, change, reason, isRefused }: DangerRule,
   evidence: readonly string[],
   consents: Pick<Consents, "allow">,
-) {
+): readonly GateFinding[] {
+  if (isRefused) return [{ code: "key_in_use", severity: "error", message: change, evidence, hint: reason }];
   if (consent === undefined) return [];
   return [requireConsent(consent, { code: "dangerous_change", message: change, evidence, hint: reason }, consents)];
 }

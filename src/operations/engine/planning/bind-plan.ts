@@ -91,6 +91,7 @@ const gatedNotes = [
   "config_owner",
   "dangerous_change",
   "grants_access",
+  "key_in_use",
   "release_changes",
   "secureboot_installer_lost",
   "staged_upgrade",
