@@ -163,7 +163,7 @@ jobs:
         run: |
           report="$RUNNER_TEMP/report.md"
           test -s "$report" || exit 0
-          echo 'Follow "Add a Talos version" in CONTRIBUTING.md.' >> "$report"
+          echo 'Follow docs/contributing/talos-versions.md.' >> "$report"
           has_issues=$(gh api "repos/$GITHUB_REPOSITORY" --jq .has_issues)
           if [ "$has_issues" = false ]; then
             cat "$report" >> "$GITHUB_STEP_SUMMARY"

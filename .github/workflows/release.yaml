@@ -1,4 +1,4 @@
-# Publishes a tag such as v1.2.3. CONTRIBUTING.md explains what to set up first.
+# Publishes a tag such as v1.2.3. docs/contributing/releases.md explains what to set up first.
 # If a job fails, use "Re-run failed jobs". test/release/ runs the scripts of the named steps.
 #
 # Each tag releases the action. The repository variables PUBLISH_NPM and PUBLISH_BOT add the npm package, and the bot's
@@ -214,7 +214,7 @@ jobs:
       - name: Check the npm package
         run: |
           name=$(node -p 'require("./package.json").name')
-          npm view "$name" name || { echo "::error::Publish a placeholder of $name first. See CONTRIBUTING.md"; exit 1; }
+          npm view "$name" name || { echo "::error::Publish a placeholder of $name first. See docs/contributing/releases.md"; exit 1; }
       # The bundles contain every dependency, so the published package must not install them again.
       - name: Pack
         run: |

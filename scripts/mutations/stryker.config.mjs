@@ -1,4 +1,4 @@
-// `npm run test:mutations`. Paths are relative to the repository. CONTRIBUTING.md explains how to narrow a run.
+// `npm run test:mutations`. Paths are relative to the repository. To narrow a run, see docs/internals/testing.md.
 import { globSync } from "node:fs";
 import { chooseSafetyArea } from "../../test/support/safety-areas.ts";
 import { findGuards } from "./find-guards.ts";

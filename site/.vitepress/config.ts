@@ -46,7 +46,7 @@ export default defineConfig({
         detailedView: true,
         // Pages for developers come after pages for users.
         miniSearch: {
-          searchOptions: { boostDocument: (id) => (/\/(internals\/|architecture|status)/.test(id) ? 0.4 : 1) },
+          searchOptions: { boostDocument: (id) => (/\/(internals\/|contributing\/|status)/.test(id) ? 0.4 : 1) },
         },
       },
     },

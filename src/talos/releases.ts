@@ -1,5 +1,5 @@
 /**
- * The features and compatibility of each Talos minor release. CONTRIBUTING.md explains how to add a release.
+ * The features and compatibility of each Talos minor release. To add one, see docs/contributing/talos-versions.md.
  *
  * Other code calls `hasFeature` instead of comparing version numbers. The only exceptions are the release notes and the
  * tables in `fields/`.
@@ -263,7 +263,7 @@ const table = [
     },
   },
   {
-    // Read at commit 987903dc of siderolabs/talos, from the time of the betas. See docs/internals/trials.md.
+    // Read at commit 987903dc of siderolabs/talos, from the time of the betas. See docs/internals/testing.md.
     minor: 15,
     kubernetes: { oldest: 33, newest: 38 },
     defaultPatches: [0],

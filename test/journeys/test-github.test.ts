@@ -91,9 +91,9 @@ async function startActions({ world, server }: Awaited<ReturnType<typeof start>>
   return lab.cluster;
 }
 
-/** Checks that Renovate can make the update that CONTRIBUTING.md tells the reader to wait for. */
+/** Checks that Renovate can make the update that docs/contributing/real-github.md tells the reader to wait for. */
 function expectRenovateUpdate(files: Readonly<Record<string, string>>): void {
-  const instructions = readFileSync(new URL("../../CONTRIBUTING.md", import.meta.url), "utf8");
+  const instructions = readFileSync(new URL("../../docs/contributing/real-github.md", import.meta.url), "utf8");
   const source = Object.entries(renovateSources).find(([product]) =>
     instructions.includes(`Wait for the pull request with a patch update of ${product} `),
   );

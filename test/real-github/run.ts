@@ -1,4 +1,4 @@
-/** `npm run test:github`: tries the main path on real GitHub, with simulated nodes. CONTRIBUTING.md explains it. */
+/** `npm run test:github`: tries the main path on real GitHub. See docs/contributing/real-github.md. */
 
 import { join } from "node:path";
 import { createInterface } from "node:readline/promises";

@@ -1,4 +1,4 @@
-/** `npm run test:talos`: runs the built CLI against a throw-away cluster. CONTRIBUTING.md has the options. */
+/** `npm run test:talos`: runs the built CLI against a throw-away cluster. See docs/contributing/real-talos.md. */
 import { readFile } from "node:fs/promises";
 import { matchesGlob, resolve } from "node:path";
 import { parseArgs } from "node:util";

@@ -3,7 +3,7 @@ import type { SetupState } from "./setup-state.ts";
 /** GitHub Free's artifact storage for all private repositories of an account. Public repositories have no limit. */
 const artifactQuotaMB = 500;
 
-/** The assumed snapshot size: a compressed 300 MB database, plus a margin. See docs/internals/trials.md. */
+/** The assumed snapshot size: a compressed 300 MB database, plus a margin. See docs/internals/performance.md. */
 const snapshotMB = 100;
 
 /** The smallest number of days for which `snapshots.keep` retains snapshots. */
