@@ -94,11 +94,11 @@ function gateTables(): Tables {
 }
 
 function effectTables(): Tables {
-  const rows = Object.values(effectTable)
-    .flatMap(({ seen, fields }) => fields.map((field) => ({ field, seen })))
-    .toSorted((a, b) => a.field.localeCompare(b.field, "en"))
-    .map(({ field, seen }) => [`\`${field}\``, seen]);
-  return { effects: [["If you change", "What is verified"], ...rows] };
+  const rows = Object.values(effectTable).map(({ seen, fields }) => [
+    seen,
+    `\`${fields.toSorted((a, b) => a.localeCompare(b, "en")).join("`, `")}\``,
+  ]);
+  return { effects: [["What is verified", "If you change"], ...rows] };
 }
 
 function conditionTables(): Tables {
@@ -125,7 +125,7 @@ function obstacleTables(): Tables {
   const code = (text: string | undefined) => (text === undefined ? "" : `\`${text}\``);
   const rows = Object.values(obstacles).map(({ seen, meaning, limit, consent, refusesStart, codes = [] }) => [
     seen,
-    meaning.replace("-", " "),
+    meaning === "harm" ? "roll back" : "wait",
     code(limit),
     code(consent),
     { true: "yes", command: "only a command", false: "" }[`${refusesStart ?? false}`],
@@ -133,7 +133,7 @@ function obstacleTables(): Tables {
   ]);
   return {
     obstacles: [
-      ["What the operation sees", "Meaning", "Limit", "Consent", "Refuses a new operation", "Codes"],
+      ["What the operation sees", "Response", "Limit", "Consent", "Refuses a new operation", "Codes"],
       ...rows,
     ],
   };

@@ -2,7 +2,6 @@
 
 import { readFileSync } from "node:fs";
 import { bodyOf, titleOf } from "../../../src/adapters/notifications/format-message.ts";
-import { helpText } from "../../../src/report/answers/help-text.ts";
 import { codeBlock } from "../../../src/report/text/markdown.ts";
 import * as examples from "./examples.ts";
 
@@ -10,8 +9,12 @@ type Section = readonly [title: string, introduction: string, run: () => example
 
 const sections: readonly Section[] = [
   ["Diff", "When a pull request changes your Talos files, a comment shows how the nodes would change.", examples.diff],
-  ["Plan", "A command that changes the cluster first replies with a plan, and waits for approval.", examples.plan],
-  ["Progress", "After you approve the plan, the same comment shows the progress of each node.", examples.running],
+  ["Plan", "If the cluster has reviewers, a command replies with a plan and waits for approval.", examples.plan],
+  [
+    "Progress",
+    "Once the operation starts, the same comment shows the progress of each node. Results also have the list of steps, which the other examples leave out.",
+    examples.running,
+  ],
   [
     "Success",
     "The comment ends with the result. Notifications about successful operations are optional.",
@@ -45,7 +48,6 @@ const sections: readonly Section[] = [
     "After you merge the setup pull request, the runner tests its access to the cluster.",
     examples.firstRun,
   ],
-  ["Help", "`/talos help` lists the commands that you can use in a comment.", () => ({ comment: helpText(undefined) })],
 ];
 
 /** Runs every example, and returns the page as Markdown. */
@@ -55,7 +57,10 @@ export async function galleryPage(): Promise<string> {
     "<!-- npm run generate:docs writes this page. -->",
     "This page shows the comments and notifications that you will see in normal use. The examples are generated from a simulated cluster with three nodes, so the durations are shorter than on real machines. On GitHub, the messages also link to the commit and the workflow run.",
   ];
-  for (const [title, introduction, run] of sections) parts.push(`## ${title}`, introduction, ...show(await run()));
+  for (const [title, introduction, run] of sections) {
+    const example = await run();
+    parts.push(`## ${title}`, introduction, ...show(title === "Progress" ? example : withoutSteps(example)));
+  }
 
   const transcript = readFileSync("test/report/goldens/setup.txt", "utf8").trimEnd();
   parts.push(
@@ -64,6 +69,11 @@ export async function galleryPage(): Promise<string> {
     codeBlock(transcript, "text"),
   );
   return `${parts.join("\n\n")}\n`;
+}
+
+/** Removes the collapsed list of steps, which looks alike in every result. */
+function withoutSteps(example: examples.Example): examples.Example {
+  return { ...example, comment: example.comment.replace(/<details><summary>Steps<.*?<\/details>/s, "") };
 }
 
 /** Frames a comment with rules, because GitHub doesn't render alerts inside a quote. */
