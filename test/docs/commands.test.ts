@@ -21,7 +21,9 @@ const runnable = documented.filter((line) => !notRun.some(([lines]) => lines.tes
 
 test.each([...new Set(runnable.flatMap(inTerminal).map(stopAtPlan))])("%s", async (line) => {
   // A new line for another program could reach the network or change this machine.
-  expect(line, "list it in not-run.ts").toMatch(/^(alias|cd|export|node) |(^|\| |\(|^\w+=\S+ )talos-chatops /);
+  expect(line, "list it in not-run.ts").toMatch(
+    /^(alias|cd|export|git commit|node) |(^|\| |\(|^\w+=\S+ )talos-chatops /,
+  );
   const command = line.replace(/^talos-chatops /, "");
   const { given, exitCode = line.includes("--dry-run") ? 2 : 0 } =
     situations.find(({ when }) => when.test(command)) ?? {};

@@ -30,8 +30,6 @@ export const notRun: readonly (readonly [lines: RegExp, reason: string])[] = [
   [/^age(-keygen)? /, "npm ci doesn't install age"],
   [/^talosctl (edit|reboot) /, "they need talosctl, and move a real node to another address"],
   [/^talosctl .* get disks$/, "it needs talosctl"],
-  [/^git commit --allow-empty /, "it needs a remote"],
   [/ rescued\b/, "they need talosctl and the files of a real etcd"],
-  [/,u-local /, "the simulated nodes have no user volumes"],
-  [/^\/talos (upgrde all|approve)$/, "a deliberate typo, and a command's name in a sentence"],
+  [/^\/talos approve$/, "it is a command's name in a sentence"],
 ];

@@ -1,5 +1,5 @@
 /** What must be true before a documented command can work. Add a row if a new command needs more than a running cluster. */
-import { readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
+import { appendFile, readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { resolve } from "node:path";
 import { expect, onTestFinished } from "vitest";
 import { adminPermissions } from "../support/clone-for-setup.ts";
@@ -43,6 +43,7 @@ export const situations: readonly Situation[] = [
   { when: /^uninstall\b/, given: (reader) => afterSetup(reader).then(() => reader.startCluster()), exitCode: 0 },
   { when: /^migrate\b/, given: withTalhelper },
   { when: /^doctor\b/, given: afterSetup },
+  { when: /^git commit /, given: (reader) => reader.run(withLocalRemote) },
   { when: /^diff --base/, given: (reader) => reader.run(commitAll) },
   { when: /^diff\b/, given: behindGit, exitCode: 2 },
   {
@@ -60,6 +61,7 @@ export const situations: readonly Situation[] = [
   { when: /^bootstrap kubernetes/, given: after("bootstrap talos", { empty: true }) },
   { when: /^bootstrap /, given: (reader) => reader.startCluster(), exitCode: 0 },
   { when: /^(join|replace) /, given: newMachine },
+  { when: /^reset .*,u-local /, given: withUserVolume },
   { when: /^reset-cluster\b/, given: throughLastNode },
   // The reader only reaches the nodes through the endpoints, so the control plane can't be confirmed off.
   { when: /^shutdown-cluster(?! --dry-run)/, given: (reader) => reader.startCluster(), exitCode: 1 },
@@ -69,6 +71,12 @@ export const situations: readonly Situation[] = [
 
 const commitAll =
   "git init -qb main && git add . && git -c user.name=ann -c user.email=ann@example.com commit -qm first";
+
+const withLocalRemote = [
+  "git config --global user.name ann && git config --global user.email ann@example.com",
+  commitAll,
+  "git init -q --bare ../origin.git && git remote add origin ../origin.git && git push -qu origin main",
+].join(" && ");
 
 function bashrc(text: string) {
   return ({ terminal }: Reader) => Object.assign(terminal, { bashrc: text });
@@ -89,6 +97,12 @@ function behindGit(reader: Reader, line = "") {
   return reader.startCluster({
     drift: { [namedNode(line)]: { version: "v1.13.7", edits: [["new-rack", "old-rack"]] } },
   });
+}
+
+async function withUserVolume(reader: Reader, line: string): Promise<void> {
+  const volume = "{ apiVersion: v1alpha1, kind: UserVolumeConfig, name: local, provisioning: { maxSize: 1GiB } }";
+  await appendFile(reader.path(`talos/nodes/${namedNode(line)}.yaml.j2`), `---\n${volume}\n`);
+  await reader.startCluster();
 }
 
 async function failedUpgrade(reader: Reader): Promise<void> {
