@@ -1,29 +1,30 @@
 /** Renovate moves the pin to an action that needs newer workflows. The owner follows the hint. */
 
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { pushEvent, scheduleEvent } from "../../simulators/github/event-payloads.ts";
-import { workflowVersion } from "../../src/shared/workflow-version.ts";
 import { addLabel, calls, openPull, storeEnvironment } from "../support/action-scene.ts";
 import { dashboardsOf } from "../support/dashboard.ts";
 import { type FirstDay, startFirstDay } from "../support/start-first-day.ts";
 
 const commands = ".github/workflows/talos-chatops.yaml";
-const schedule = ".github/workflows/talos-schedule.yaml";
+
+/** The output of `setup` at commit 1dfb6275, which users run unchanged with newer pins. Don't regenerate it. */
+const released = "test/fixtures/released-workflows";
 
 const backup = ({ from }: FirstDay) => scheduleEvent(from, "43 2 * * *");
 
-test("the previous workflows still work, and the dashboard asks for setup", async () => {
+test("the released workflows work unchanged, and the dashboard only asks for setup because of their paths", async () => {
   const day = await startFirstDay();
   await day.setup("--reviewers none --on-merge plan --yes", storeEnvironment);
   const [pin = ""] = /\S+\/talos-chatops@\w+/.exec(day.merge()[commands] ?? "") ?? [];
 
-  const previous = (path: string) =>
-    readFileSync(path.replace(".github/workflows", "test/fixtures/previous-workflows"), "utf8")
+  const withPin = (name: string) =>
+    readFileSync(`${released}/${name}`, "utf8")
       .replace(/\S+\/talos-chatops@\w+/g, pin)
       .replace('"talos/**"', '"before-a-move/**"');
-  expect(previous(commands)).toContain(`VERSION: ${workflowVersion - 1}`);
-  day.world.push(day.repository, "main", { [commands]: previous(commands), [schedule]: previous(schedule) });
+  const workflows = readdirSync(released).map((name) => [`.github/workflows/${name}`, withPin(name)]);
+  day.world.push(day.repository, "main", Object.fromEntries(workflows));
 
   expect(await day.trigger(backup(day))).toEqual(["snapshot done talos-chatops"]);
   const upgrade = "/talos upgrade talos-m02 --version v1.11.5";
@@ -32,10 +33,11 @@ test("the previous workflows still work, and the dashboard asks for setup", asyn
   await day.trigger(scheduleEvent(day.from, "17 5 * * *"));
 
   const comments = dashboardsOf(day).flatMap((dashboard) => dashboard.comments.map(({ body }) => body));
-  expect(comments).toContainEqual(expect.stringMatching(/@alice.*older.*`paths`.* setup --action/s));
+  expect(comments).toContainEqual(expect.stringMatching(/@alice.*`paths`.* setup --action/s));
+  expect(comments).not.toContainEqual(expect.stringContaining("older version"));
 });
 
-test("a much older workflow takes backups but changes no node, and setup updates it without losing the owner's edits", async () => {
+test("a workflow of version 4 takes backups but changes no node, and setup updates it without losing the owner's edits", async () => {
   const day = await startFirstDay();
   const { world, repository, from } = day;
   await day.setup("--reviewers none --on-merge sync --yes", storeEnvironment);
@@ -43,7 +45,7 @@ test("a much older workflow takes backups but changes no node, and setup updates
   const workflows = Object.entries(day.merge()).filter(([path]) => path.startsWith(".github/workflows/"));
   const edit = (text: string) =>
     text
-      .replace(/(?<=VERSION: )\d+/, "0")
+      .replace(/(?<=VERSION: )\d+/, "4")
       .replace("runs-on: talos", "runs-on: [self-hosted, nas]")
       .replace('"talos/**"', '"talos/**", "extra/**"')
       .replace(/( +)AKEYLESS_ACCESS_ID:/, "$1MY_TOKEN: mine\n$&");
@@ -65,6 +67,10 @@ test("a much older workflow takes backups but changes no node, and setup updates
     /`sh -c .*\/tools\/talos-chatops .* -q \w+ && node \S+ setup (.*?)'`/.exec(issue.comments.at(-1)?.body ?? "") ?? [];
   expect(hinted).toMatch(/^--action tools\/talos-chatops@\w+$/);
   expect(calls(day)).toBe(callsBefore);
+
+  await day.trigger(scheduleEvent(from, "17 5 * * *"));
+  const notices = dashboardsOf(day).flatMap((dashboard) => dashboard.comments.map(({ body }) => body));
+  expect(notices).toContainEqual(expect.stringMatching(/@alice.*older version.* setup --action/s));
 
   await day.setup(`${hinted} --yes`, storeEnvironment);
   expect(day.merge()[commands]).toMatch(/"extra\/\*\*".*runs-on: \[self-hosted, nas\].*MY_TOKEN: mine/s);

@@ -6,8 +6,7 @@ import { terminalCommand } from "./terminal-command.ts";
 /**
  * Refuses to change nodes from a workflow that this action wasn't tested with, because its jobs could fail halfway.
  *
- * The previous workflow version is accepted too, because many users automerge action updates. Backups, read-only
- * commands and `abort` skip this check.
+ * Backups, read-only commands and `abort` skip this check.
  *
  * @throws UserError `workflow_outdated`
  */
@@ -17,7 +16,7 @@ export function requireCurrentWorkflow({
   action,
 }: CurrentRun): void {
   const isMaintainedByOwner = found === undefined;
-  if (isMaintainedByOwner || [workflowVersion, workflowVersion - 1].includes(Number(found))) return;
+  if (isMaintainedByOwner || Number(found) === workflowVersion) return;
 
   const age = Number(found) > workflowVersion ? "an older" : "a newer";
   throw new UserError(`Nothing was started: this version of talos-chatops needs ${age} version of ${workflow}`, {

@@ -1,4 +1,3 @@
-import { readFileSync } from "node:fs";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
@@ -37,12 +36,14 @@ describe("updateWorkflow()", () => {
   });
 
   test.each([
-    ["commands", "chatops"],
-    ["schedule", "schedule"],
-  ] as const)("updates the previous version of %s", (purpose, name) => {
-    const desired = renderWorkflow(purpose, exampleValues);
-    const previous = readFileSync(`test/fixtures/previous-workflows/talos-${name}.yaml`, "utf8");
-    expect(parse(update(previous.replace(/(?<=uses: ).*/g, exampleValues.action), desired))).toEqual(parse(desired));
+    { purpose: "schedule", jobs: ["plan", "wait", "operate", "close"] },
+    { purpose: "commands", jobs: ["report"] },
+  ] as const)("removes our jobs that belong to another workflow from $purpose", ({ purpose, jobs }) => {
+    const desired = renderWorkflow(purpose, base);
+    const misplaced = jobs.map((job) => `\n  ${job}:\n    steps:\n      - uses: ${base.action}\n`);
+    const outdated = desired.replace(/(?<=VERSION: )\d+/, "4") + misplaced.join("");
+
+    expect(parse(update(outdated, desired))).toEqual(parse(desired));
   });
 
   test.each(["commands", "schedule"] as const)("adds and removes the step for 1Password in %s", (purpose) => {

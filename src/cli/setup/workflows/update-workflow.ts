@@ -62,8 +62,10 @@ const alwaysOverwritten = [
 
 /** The keys that only some settings or versions need. If the template lacks one, it is removed while rewiring. */
 const optionalKeys = /^on\.(issue_comment|workflow_dispatch\.inputs\.(request-id|until))$/;
-const formerPermission = "jobs.operate.permissions.deployments";
-/** If the template lacks one of these jobs, the job is removed in any update, provided that it uses our action. */
+/**
+ * If a workflow's template lacks one of these jobs, the job is removed in any update, provided that it uses our action.
+ * Either the settings don't need the job, or another workflow has it, and both would run.
+ */
 const optionalJobs = /^jobs\.(snapshot|plan|watch|wait|operate|close|report)$/;
 
 /**
@@ -129,7 +131,7 @@ function mergeMap(existing: YAMLMap, desired: YAMLMap, prefix: string, merge: Me
 /** Checks whether a key that the template doesn't have was written by `setup` and should be removed. */
 function shouldRemove({ key, value }: Pair, prefix: string, { document, rewires }: Merge): boolean {
   const path = prefix + String(key);
-  if (optionalKeys.test(path) || path === formerPermission) return rewires;
+  if (optionalKeys.test(path)) return rewires;
   return optionalJobs.test(path) && isMap(value) && findOurStep(value.get("steps"), document) !== undefined;
 }
 
@@ -200,17 +202,15 @@ function mergeSteps(existing: YAMLSeq, desired: YAMLSeq, path: string, merge: Me
     const needed = desired.items.find(hasId);
     if (needed === undefined) existing.items = existing.items.filter((item) => !hasId(item));
     else if (own === undefined) existing.items.splice(existing.items.indexOf(step ?? desiredStep), 0, needed);
-    else if (isMap(own) && isMap(needed)) addTailscaleInputs(own, needed);
+    else if (isMap(own) && isMap(needed)) addPingInput(own, needed);
   }
 }
 
-/** Adds the inputs of the Tailscale step that an earlier `setup` may have omitted. Its pin and other inputs stay. */
-function addTailscaleInputs(existing: YAMLMap, desired: YAMLMap): void {
+/** Adds `ping` to the Tailscale step, which lacks it if `setup` knew no IP address. Its pin and other inputs stay. */
+function addPingInput(existing: YAMLMap, desired: YAMLMap): void {
   const inputs = existing.get("with");
-  for (const name of ["args", "ping"]) {
-    const value = desired.getIn(["with", name], true);
-    if (value && isMap(inputs) && !inputs.has(name)) inputs.set(name, value);
-  }
+  const ping = desired.getIn(["with", "ping"], true);
+  if (ping && isMap(inputs) && !inputs.has("ping")) inputs.set("ping", ping);
 }
 
 function findOurStep(steps: unknown, document: Document): unknown {
