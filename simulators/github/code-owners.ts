@@ -52,6 +52,7 @@ function writersNamed({ users, teams }: State, repository: Repository, name: str
 
 /** As in .gitignore, except that `docs/*` doesn't reach into the folders of docs. */
 function matches(pattern: string, path: string): boolean {
+  const wildcards: Readonly<Record<string, string>> = { "?": ".", "*": ".*" };
   const parts = pattern.split("/").filter(Boolean);
   const isAnchored = pattern.slice(0, -1).includes("/");
 
@@ -60,10 +61,7 @@ function matches(pattern: string, path: string): boolean {
     if (part === "**") return names.some((_, index) => walk(laterParts, names.slice(index)));
 
     const [name, ...laterNames] = names;
-    const source = part
-      .replace(/[^\w*?]/g, "\\$&")
-      .replaceAll("?", ".")
-      .replaceAll("*", ".*");
+    const source = [...part].map((character) => wildcards[character] ?? RegExp.escape(character)).join("");
     return name !== undefined && new RegExp(`^${source}$`).test(name) && walk(laterParts, laterNames);
   };
   return walk(isAnchored ? parts : ["**", ...parts], path.split("/"));

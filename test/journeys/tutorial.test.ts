@@ -178,7 +178,7 @@ function expectShown(block: string, output: string): void {
     // The terminal of the test doesn't echo an answer.
     const line = typed.replace(/: yes$|(?<=\]): .*/, ":");
     const parts = line.trim().split(/ +/).length < 3 ? [line] : namesIn(line);
-    const pattern = new RegExp(parts.map((part) => part.replace(/[^\w ]/g, "\\$&")).join(".*"));
+    const pattern = new RegExp(parts.map(RegExp.escape).join(".*"));
     expect(rest).toMatch(pattern);
     rest = rest.slice(rest.search(pattern)).replace(pattern, "");
   }

@@ -58,8 +58,7 @@ function wrap(logger: Pick<Logger<never>, "child" | "debug" | "error" | "info" |
 function createLineRedactor(secrets: readonly string[]): (line: string) => string {
   // The first alternative that matches wins, so a shorter form would leave the rest of a longer one visible.
   const longestFirst = [...new Set(secrets.flatMap(formsOf))].toSorted((a, b) => b.length - a.length);
-  const escapeRegExp = (text: string) => text.replace(/[^\w\s]/g, "\\$&");
-  const pattern = new RegExp([...longestFirst.map(escapeRegExp), tokenPattern.source].join("|"), "g");
+  const pattern = new RegExp([...longestFirst.map(RegExp.escape), tokenPattern.source].join("|"), "g");
   return (line) => line.replace(pattern, "***");
 }
 

@@ -90,6 +90,6 @@ function segmentsOf(pattern: string): readonly string[] {
 
 /** Converts one glob segment to regex source. `?` must not match the imaginary file name \0 that `covers` uses. */
 function globToRegExpSource(segment: string): string {
-  const escaped = segment.replaceAll("\\", "").replace(/[.+^${}()|[\]]/g, "\\$&");
+  const escaped = segment.replaceAll("\\", "").replace(/[^*?]+/g, RegExp.escape);
   return escaped.replaceAll("?", "[^/\0]").replace(/\*+/g, "[^/]*");
 }

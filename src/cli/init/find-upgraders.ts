@@ -8,7 +8,7 @@ import { isRenovateConfig, noteRetiredInstaller } from "./note-retired-installer
 
 /** Matches an object of an API group in YAML, including its flow style and JSON. */
 const objectOf = (group: string) =>
-  new RegExp(`(^[ \\t-]*|[{,] *)["']?apiVersion["']?: *["']?${group.replaceAll(".", "\\.")}/`, "m");
+  new RegExp(`(^[ \\t-]*|[{,] *)["']?apiVersion["']?: *["']?${RegExp.escape(group)}/`, "m");
 
 export const tupprObject = objectOf("tuppr.home-operations.com");
 

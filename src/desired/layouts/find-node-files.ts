@@ -60,14 +60,14 @@ function pathMatcher(path: string, config: ConfigSources): (path: string) => Nod
 
 /** Matches the files that a path with `{node}` and `{role}` stands for. Each placeholder is a named group. */
 export function pathPattern(path: string, config: Pick<ConfigSources, "roleNames">): RegExp {
-  const roles = Object.values(config.roleNames).map(escapeRegExp).join("|");
+  const roles = Object.values(config.roleNames).map(RegExp.escape).join("|");
   const groups = new Map([
     ["{node}", "[A-Za-z0-9][A-Za-z0-9._-]*"],
     ["{role}", roles],
   ]);
 
   const source = path.split(/(\{node\}|\{role\})/).map((part, index, parts) => {
-    if (!groups.has(part)) return escapeRegExp(part);
+    if (!groups.has(part)) return RegExp.escape(part);
     const name = part.slice(1, -1);
     // A repeated placeholder becomes a backreference, so that `{node}/{node}.yaml` needs the same name twice.
     return parts.indexOf(part) === index ? `(?<${name}>${groups.get(part)})` : `\\k<${name}>`;
@@ -78,9 +78,4 @@ export function pathPattern(path: string, config: Pick<ConfigSources, "roleNames
 function roleNamed(text: string | undefined, config: ConfigSources): Role | undefined {
   if (text === undefined) return undefined;
   return text === config.roleNames.controlplane ? "controlplane" : "worker";
-}
-
-/** Escapes a text, so that a regular expression matches it literally. */
-export function escapeRegExp(text: string): string {
-  return text.replace(/[.*+?^${}()|[\]\\]/g, "\\$&");
 }

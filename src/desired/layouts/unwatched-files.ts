@@ -45,6 +45,6 @@ const wildcards: Readonly<Record<string, string>> = { "**/": "(.*/)?", "**": ".*
 function toRegExp(pattern: string): RegExp {
   // A token is a wildcard, a letter or class with an optional quantifier (`[0-9]+`), or any other character.
   const tokens = /\*\*\/?|\*|(?:\w|\[(?:a-z|A-Z|0-9|\w)+\])[?+]?|./g;
-  const translate = (token: string) => wildcards[token] ?? token.replace(/^\W$/, "\\$&");
+  const translate = (token: string) => wildcards[token] ?? token.replace(/^\W$/, RegExp.escape);
   return new RegExp(`^${pattern.replace(tokens, translate)}$`);
 }

@@ -137,7 +137,7 @@ function originFiles(node: ConfigNode): readonly string[] {
 
 /** Replaces a whole version, with or without `v`. Drops the digest, which belongs to the old image. */
 function withVersion(text: string, old: string, to: string): string {
-  const from = old.replace(/^v/, "").replaceAll(/[.+]/g, "\\$&");
+  const from = RegExp.escape(old.replace(/^v/, ""));
   // 1.34.1 must not match inside 11.34.1, 1.34.10 or 1.34.1.2.
   const pattern = new RegExp(`(?<![\\d.])${from}(?![\\d]|\\.\\d)(@sha256:[0-9a-f]{64})?`, "g");
   return text.replaceAll(pattern, to.replace(/^v/, ""));

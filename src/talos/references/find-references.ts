@@ -93,7 +93,7 @@ const commandPath = /[\w/.#%+=~-]+/;
  */
 const patternOf = memoize((schemes) => {
   const plain = (schemes.match(/\S+/g) ?? []).map(
-    (scheme) => `${scheme.replace(/[.+]/g, "\\$&")}://${(paths.get(scheme) ?? commandPath).source}`,
+    (scheme) => `${RegExp.escape(scheme)}://${(paths.get(scheme) ?? commandPath).source}`,
   );
   const reference = `${vals}|${bracedOnePassword}|(?<![A-Za-z0-9]\\+?)(?<plain>${plain.join("|")})`;
   return new RegExp(`(?:${reference})(?:\\|(?<filter>b64dec|quote))?`, "g");

@@ -61,7 +61,7 @@ describe("readVersions()", () => {
   ])("refuses %s at %s: %j", async (file, key, text, reason, line) => {
     await expect(read(file, key, text)).rejects.toMatchObject({
       code: "version_invalid",
-      message: expect.stringMatching(new RegExp(`: ${reason.replace(/[().]/g, "\\$&")}$`)),
+      message: expect.stringMatching(new RegExp(`: ${RegExp.escape(reason)}$`)),
       location: { file, line },
     });
   });

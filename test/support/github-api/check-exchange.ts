@@ -91,7 +91,7 @@ const templates = Object.entries(subset.operations).map(([name, operation]) => {
   const names = [...path.matchAll(/\{([^}]+)\}/g)].map(([, parameter = ""]) => parameter);
   // A ref, path or comparison can contain slashes. It is always the last parameter.
   const pattern = path
-    .replace(/[.]/g, "\\.")
+    .replace(/\./g, RegExp.escape)
     .replace(/\{(ref|path|basehead)\}$/, "(.+)")
     .replace(/\{[^}]+\}/g, "([^/]+)");
   return { name, operation, method, names, pattern: new RegExp(`^${pattern}$`) };

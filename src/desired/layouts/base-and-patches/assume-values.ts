@@ -2,7 +2,6 @@
 
 import { placeholder } from "../../../talos/tree/placeholder.ts";
 import type { Definition } from "../../cluster/cluster.ts";
-import { escapeRegExp } from "../find-node-files.ts";
 
 /** Matches a `{{ … }}` or `{% … %}` on one line. */
 const jinjaTag = /\{\{(?:(?!\{\{).)*?\}\}|\{%(?:(?!\{%).)*?%\}/g;
@@ -20,11 +19,11 @@ const inlineFallback = /\|\s*d(efault)?\b| if /;
  * read fields of the variable
  */
 export function assumeValue(name: string, templates: string, { isPassed }: { readonly isPassed: boolean }) {
-  const word = new RegExp(`(?<![\\w-])${escapeRegExp(name)}(?![\\w-])`);
+  const word = new RegExp(`(?<![\\w-])${RegExp.escape(name)}(?![\\w-])`);
   const tags = (templates.match(jinjaTag) ?? []).filter((tag) => word.test(tag));
 
   // A loop over a placeholder would repeat for each of its characters.
-  const loop = new RegExp(`\\bfor .{0,200} in ${escapeRegExp(name)}\\s*[-+]?%\\}`);
+  const loop = new RegExp(`\\bfor .{0,200} in ${RegExp.escape(name)}\\s*[-+]?%\\}`);
   if (tags.some((tag) => loop.test(tag))) return undefined;
 
   const isTested = tags.some((tag) => conditionTag.test(tag));
@@ -37,7 +36,7 @@ export function assumeValue(name: string, templates: string, { isPassed }: { rea
 
 /** Lists the fields that the tags read from a variable: `{{ net.vlans['iot'] }}` gives `["vlans", "iot"]` for `net`. */
 function findFieldPaths(name: string, tags: readonly string[]): readonly (readonly string[])[] {
-  const lookup = new RegExp(`(?<![\\w.-])${escapeRegExp(name)}((?:\\.\\w+|\\[["'][\\w.-]+["']\\])+)`, "g");
+  const lookup = new RegExp(`(?<![\\w.-])${RegExp.escape(name)}((?:\\.\\w+|\\[["'][\\w.-]+["']\\])+)`, "g");
   const key = /(?<=["'])[\w.-]+|\w+/g;
   return [...tags.join().matchAll(lookup)].map(([, accessors = ""]) => accessors.match(key) ?? []);
 }

@@ -28,7 +28,7 @@ export function proposePaths(nodes: readonly NodeBuild[], texts: Texts) {
 
 /** Replaces the node's name and role in a path by `{node}` and `{role}`. */
 export function toPattern(file: string, { name, assumedRole, role = assumedRole, file: nodeFile }: NodeBuild): string {
-  const upToLastName = new RegExp(`^(.*)(?<![a-z\\d])${name.replaceAll(".", "\\.")}(?![a-z\\d])`, "i");
+  const upToLastName = new RegExp(`^(.*)(?<![a-z\\d])${RegExp.escape(name)}(?![a-z\\d])`, "i");
   // For the node in talos/nodes/talos.yaml, the folder of talos/base.yaml has the node's name only by coincidence.
   const isNameRepeated = nodeFile.split(name).length > 2;
   const pattern = file !== nodeFile && isNameRepeated ? file : file.replace(upToLastName, "$1{node}");
