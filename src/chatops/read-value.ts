@@ -2,6 +2,7 @@
 
 import { type ConsentName, consentReasons, isConsentName } from "../shared/consents.ts";
 import { nearestName } from "../shared/nearest-name.ts";
+import { parseDuration } from "../talos/fields/parse-scalar.ts";
 import type { FlagValue } from "./command-spec.ts";
 import { ParseError } from "./parsed-command.ts";
 import type { Word } from "./split-words.ts";
@@ -123,13 +124,10 @@ function readImage(word: Word): string {
   return isPinned ? text : throwInvalid(word, "The image has neither a tag nor a digest", hint);
 }
 
-const unitSeconds: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3600 };
-
 function readSeconds(word: Word): number {
   if (!/^(?:\d{1,6}[smh])+$/.test(word.text))
     throwInvalid(word, "This isn't a duration", "Write it as 90s, 5m or 1h30m.");
-  const parts = [...word.text.matchAll(/(?<!\d)(\d+)([smh])/g)];
-  const seconds = parts.reduce((sum, [, amount, unit = ""]) => sum + Number(amount) * (unitSeconds[unit] ?? 0), 0);
+  const seconds = parseDuration(word.text) ?? 0;
   if (seconds >= 1 && seconds <= 24 * 3600) return seconds;
   return throwInvalid(word, "The duration must be between 1s and 24h");
 }

@@ -74,6 +74,14 @@ function inTwoUnits(greater: number, unit: string, rest: number, restUnit: strin
   return rest === 0 ? `${greater} ${unit}` : `${greater} ${unit} ${rest} ${restUnit}`;
 }
 
+/** Spells out a configured duration in one unit, for a sentence: `90 seconds`, `10 minutes`, `2 hours`. */
+export function durationInWords(seconds: number): string {
+  if (seconds < 120 && seconds !== 60) return plural(seconds, "second");
+
+  const minutes = Math.round(seconds / 60);
+  return minutes % 60 === 0 ? plural(minutes / 60, "hour") : plural(minutes, "minute");
+}
+
 /** How many characters `underlineWord` shows before the word and in total, so that the line fits on a phone. */
 const excerptLength = { before: 40, total: 100 };
 

@@ -1,5 +1,12 @@
+import { parseDuration } from "../../talos/fields/parse-scalar.ts";
 import type { BotSettings, NotificationTarget, OperationSettings, PermissionRule } from "./cluster.ts";
-import { defaultSecretOf, defaultTestPodImage, type RawCluster, type RawSettings } from "./settings-schema.ts";
+import {
+  defaultSecretOf,
+  defaultTestPodImage,
+  durationPattern,
+  type RawCluster,
+  type RawSettings,
+} from "./settings-schema.ts";
 
 const secondsOr = (text: string | undefined, fallback: number) => durationSeconds(text ?? "") ?? fallback;
 
@@ -48,15 +55,7 @@ export function toPermissions(raw: RawCluster["permissions"]): readonly Permissi
   return raw ?? [{ commands: ["destroy"], role: "admin" }, { role: "write" }];
 }
 
-const unitSeconds = { ms: 0.001, s: 1, m: 60, h: 3600 } as const;
-
-/** Converts a Go duration such as `90s` or `1h30m` to seconds. Returns undefined for any other text. */
+/** Converts a duration such as `90s` or `1h30m` to seconds. Returns undefined for text that the settings don't allow. */
 export function durationSeconds(text: string): number | undefined {
-  if (!/^(\d+(\.\d+)?(ms|s|m|h))+$/.test(text)) return undefined;
-
-  let seconds = 0;
-  for (const [, amount, unit] of text.matchAll(/(?<!\d)(\d+(?:\.\d+)?)(ms|s|m|h)/g)) {
-    seconds += Number(amount) * unitSeconds[unit as keyof typeof unitSeconds]; // The pattern allows only these units.
-  }
-  return seconds;
+  return durationPattern.test(text) ? parseDuration(text) : undefined;
 }

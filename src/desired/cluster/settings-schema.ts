@@ -192,7 +192,9 @@ const secrets = z.strictObject({
 });
 
 const durationRule = "must be a duration such as 90s or 10m";
-const duration = matching(/^(\d+(\.\d+)?(ms|s|m|h))+$/, durationRule);
+/** Go's durations, without a sign and without units below `ms`. */
+export const durationPattern = /^(\d+(\.\d+)?(ms|s|m|h))+$/;
+const duration = matching(durationPattern, durationRule);
 
 const selector = z.strictObject({
   matchLabels: optional(z.record(z.string(), z.string()), "Labels that an object must have."),

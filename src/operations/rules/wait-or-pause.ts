@@ -5,6 +5,7 @@ import { isBuiltIn } from "../../health/gates/check-failure.ts";
 import { waitsForTime } from "../../health/node-symptoms.ts";
 import { revertHint } from "../../health/repair.ts";
 import type { ErrorCode } from "../../shared/errors.ts";
+import { durationInWords } from "../../shared/plain-text.ts";
 import { isUnfinishedAfterCordon, mayBeCordoned } from "../state/node-attempt.ts";
 import type { Reason } from "../state/operation.ts";
 import { waitingCode } from "../state/operation-record.ts";
@@ -40,8 +41,8 @@ export function waitOrPause(waits: readonly Wait[], scope: RolloutScope, now: nu
 
 function describeTimeout({ obstacle }: Wait, seconds: number, keptChanging: boolean): string {
   if (obstacle === "storage_held" && seconds === 0) return "The storage can't recover without your help";
-  if (!keptChanging) return `Timed out after ${formatLimit(seconds)}`;
-  return `The status kept changing, and the wait timed out after ${formatLimit(maxTimeoutFactor * seconds)}`;
+  if (!keptChanging) return `Timed out after ${durationInWords(seconds)}`;
+  return `The status kept changing, and the wait timed out after ${durationInWords(maxTimeoutFactor * seconds)}`;
 }
 
 /** Returns the waits until one of them times out, and none afterward. The timeout ends the wait without a pause. */
@@ -100,10 +101,6 @@ export function subjectOf({ subject, obstacle }: Wait): string {
 
 function hasLasted(key: string, seconds: number, { state }: RolloutScope, now: number): boolean {
   return now - (state.waitingSince.get(key) ?? now) >= seconds * 1000;
-}
-
-function formatLimit(seconds: number): string {
-  return seconds < 120 ? `${seconds} seconds` : `${Math.round(seconds / 60)} minutes`;
 }
 
 /**

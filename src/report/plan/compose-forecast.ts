@@ -6,7 +6,7 @@ import type { GateFinding } from "../../health/gate.ts";
 import type { TimeEstimate } from "../../operations/state/estimate-time.ts";
 import type { ObjectChange } from "../../operations/state/object-change.ts";
 import type { ConsentName } from "../../shared/consents.ts";
-import { plural, shortList } from "../../shared/plain-text.ts";
+import { durationInWords, plural, shortList } from "../../shared/plain-text.ts";
 import { estimateText } from "../describe-time.ts";
 import { renderFailedChanges } from "../render-failed-changes.ts";
 import { composeFindings, describeRisks } from "../render-findings.ts";
@@ -209,8 +209,7 @@ function orderText({ after, soakSeconds }: Safe<SyncForecast>): readonly string[
   if (after === undefined) return [];
 
   const minutes = Math.ceil((soakSeconds ?? 0) / 60);
-  const time = minutes % 60 === 0 ? plural(minutes / 60, "hour") : plural(minutes, "minute");
-  const soak = minutes === 0 ? "" : ` for ${time}`;
+  const soak = minutes === 0 ? "" : ` for ${durationInWords(minutes * 60)}`;
   return [`After the merge, the sync waits until the commit has run on ${after.map(codeSpan).join(" and ")}${soak}.`];
 }
 

@@ -1,4 +1,8 @@
-/** Parses scalars by Go's rules. The `parse` functions return undefined for text that Go rejects. */
+/**
+ * Parses scalars by Go's rules. The `parse` functions return undefined for text that Go rejects.
+ *
+ * They use no library, because they have to accept exactly the durations, sizes and addresses that Talos accepts.
+ */
 
 import { isIpAddress } from "./ip-address.ts";
 
