@@ -27,8 +27,3 @@ export function defragmentHint(nodes: readonly ObservedNode[]): string {
   if (isOutOfSpace(nodes)) words.push("--without-lock");
   return `Run \`${words.join(" ")}\`.`;
 }
-
-/** Formats the size of a database as `812.5 MiB`. */
-export function sizeText(bytes: number): string {
-  return `${(bytes / 2 ** 20).toFixed(1)} MiB`;
-}

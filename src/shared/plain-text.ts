@@ -110,6 +110,11 @@ export function bytesText(bytes: number): string {
   return `${power === 0 ? amount : amount.toFixed(1)} ${units[power]}`;
 }
 
+/** Formats a size in decimal units, as on a disk's label. */
+export function diskSizeText(bytes: number): string {
+  return bytes < 1e9 ? `${Math.round(bytes / 1e6)} MB` : `${Math.round(bytes / 1e9)} GB`;
+}
+
 /** Escapes invisible characters, joins the lines, and truncates the result to `maxLength` characters. */
 export function shorten(text: string, maxLength: number): string {
   const line = singleLine(visibleText(text));

@@ -1,5 +1,6 @@
+import { bytesText } from "../../shared/plain-text.ts";
 import { etcdSources } from "../etcd-members.ts";
-import { defragmentHint, sizeText } from "../etcd-space.ts";
+import { defragmentHint } from "../etcd-space.ts";
 import type { GateFinding } from "../gate.ts";
 import type { EtcdFacts, ObservedNode } from "../observation.ts";
 
@@ -12,7 +13,9 @@ const urgentBytes = 512 * 2 ** 20;
 export function gateFragmentation(nodes: readonly ObservedNode[]): readonly GateFinding[] {
   const evidence = etcdSources(nodes)
     .filter(({ facts }) => isDue(facts))
-    .map(({ node, facts }) => `${node.name}: ${sizeText(facts.usedBytes)} of ${sizeText(facts.databaseBytes)} in use`);
+    .map(
+      ({ node, facts }) => `${node.name}: ${bytesText(facts.usedBytes)} of ${bytesText(facts.databaseBytes)} in use`,
+    );
   if (evidence.length === 0) return [];
 
   const message = "Much of etcd's database is unused, but still counts against its quota";

@@ -1,8 +1,9 @@
 import type { Node } from "../../desired/cluster/cluster.ts";
 import { etcdOf, whyUnhealthy } from "../../health/etcd-members.ts";
-import { sizeText, withoutSpaceAlarm } from "../../health/etcd-space.ts";
+import { withoutSpaceAlarm } from "../../health/etcd-space.ts";
 import type { EtcdFacts } from "../../health/observation.ts";
 import { UserError } from "../../shared/errors.ts";
+import { bytesText } from "../../shared/plain-text.ts";
 import type { NodeContext, NodeTask, StepContext } from "../execution/node-task.ts";
 import type { Deadline, NoteState } from "../execution/poll.ts";
 import { poll } from "../execution/poll.ts";
@@ -15,7 +16,7 @@ import type { Detail } from "../execution/record-progress.ts";
  * @param etcd undefined if the member is unreachable, which a gate reports
  */
 export function defragmentMember(node: Node, etcd: EtcdFacts | undefined): NodeTask {
-  const sizes = etcd && `: ${sizeText(etcd.databaseBytes)} → about ${sizeText(etcd.usedBytes)}`;
+  const sizes = etcd && `: ${bytesText(etcd.databaseBytes)} → about ${bytesText(etcd.usedBytes)}`;
   return {
     intent: { node, disrupts: false, drains: false, leavesEtcd: false, pausesEtcd: true },
     unchanged: false,
@@ -36,8 +37,8 @@ async function defragment(context: NodeContext): Promise<void> {
 
   await context.write("defragment", () => ports.nodeControl.defragment(node, { signal }));
   await context.step("verify", async (detail) => {
-    const after = sizeText((await awaitMember(context, detail)).databaseBytes);
-    detail(before === undefined ? after : `${sizeText(before)} → ${after}`);
+    const after = bytesText((await awaitMember(context, detail)).databaseBytes);
+    detail(before === undefined ? after : `${bytesText(before)} → ${after}`);
   });
 }
 

@@ -43,6 +43,9 @@ export function parseDuration(text: string): number | undefined {
   return text.startsWith("-") ? -seconds : seconds;
 }
 
+/** The constants for sizes in a CEL selector, such as `disk.size > 100u * GB`. */
+export const sizeConstants = ["kB", "MB", "GB", "TB", "PB", "EB", "KiB", "MiB", "GiB", "TiB", "PiB", "EiB"];
+
 const prefixExponents: Readonly<Record<string, number>> = { k: 1, m: 2, g: 3, t: 4, p: 5, e: 6 };
 
 /** Parses a size such as `10GB` or `1.5 GiB` into bytes. */

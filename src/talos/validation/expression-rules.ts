@@ -5,6 +5,7 @@
 
 import { type ASTNode, Environment } from "@marcbachmann/cel-js";
 import { nearestName } from "../../shared/nearest-name.ts";
+import { sizeConstants } from "../fields/parse-scalar.ts";
 import type { Feature } from "../releases.ts";
 import { requireFeature } from "./check-fields.ts";
 import type { ConfigValue, ExpressionScope } from "./config-value.ts";
@@ -49,7 +50,7 @@ const laterFields = new Map<string, Feature>([
   ["disk.firmware_version", "selects-by-firmware"],
 ]);
 
-const units = "kB MB GB TB PB EB KiB MiB GiB TiB PiB EiB";
+const units = sizeConstants.join(" ");
 const classes = "Besteffort Burstable Guaranteed Podruntime System";
 const glob = "glob(string, string): bool";
 /** Standard CEL that the library lacks. */

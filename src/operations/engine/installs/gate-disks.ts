@@ -1,6 +1,7 @@
 import type { Node } from "../../../desired/cluster/cluster.ts";
 import type { BareMachine, DiskVolume, MachineDisk } from "../../../health/bare-machine.ts";
 import type { GateCode, GateFinding } from "../../../health/gate.ts";
+import { diskSizeText } from "../../../shared/plain-text.ts";
 
 /** Reports an install disk that is missing, unread or ambiguous, or may hold old etcd data. */
 export function gateDisks(
@@ -59,15 +60,10 @@ export function describeInstall({ name }: Node, disk: MachineDisk | undefined, n
 }
 
 function describeDisk({ spec: { dev_path, model, serial, size } }: MachineDisk): string {
-  return `${dev_path} (${[model, serial && `serial ${serial}`, sizeText(size)].filter(Boolean).join(", ")})`;
+  return `${dev_path} (${[model, serial && `serial ${serial}`, diskSizeText(size)].filter(Boolean).join(", ")})`;
 }
 
 function describeVolume({ device, label, format, bytes }: DiskVolume): string {
-  const size = bytes === 0 ? "unknown content" : sizeText(bytes);
+  const size = bytes === 0 ? "unknown content" : diskSizeText(bytes);
   return `${label || device} (${[format, size].filter(Boolean).join(", ")})`;
-}
-
-/** Formats a size in decimal units, as on a disk's label. */
-function sizeText(bytes: number): string {
-  return bytes < 1e9 ? `${Math.round(bytes / 1e6)} MB` : `${Math.round(bytes / 1e9)} GB`;
 }

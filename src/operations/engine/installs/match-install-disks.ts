@@ -1,10 +1,11 @@
 /** Finds the disks that a config's install section selects, by the same rules as Talos. */
+
 import { Environment } from "@marcbachmann/cel-js";
 import { UnsignedInt } from "@marcbachmann/cel-js/evaluator";
 import { matchGlob } from "../../../chatops/select-nodes.ts";
 import type { DiskSpec, MachineDisk } from "../../../health/bare-machine.ts";
 import { UserError } from "../../../shared/errors.ts";
-import { parseByteSize } from "../../../talos/fields/parse-scalar.ts";
+import { parseByteSize, sizeConstants } from "../../../talos/fields/parse-scalar.ts";
 import { type ConfigNode, nodeAt, revealTextAt } from "../../../talos/tree/config-node.ts";
 import { findUnattendedInstall, type MachineConfig, rootDocument } from "../../../talos/tree/machine-config.ts";
 
@@ -71,8 +72,6 @@ function matchesSize(condition: string, bytes: number): boolean {
   return operator.includes("<");
 }
 
-const units = "kB MB GB TB PB EB KiB MiB GiB TiB PiB EiB".split(" ");
-
 /** Evaluates a CEL disk selector for one disk. */
 function matchesExpression(expression: string, disk: DiskSpec): boolean {
   const environment = new Environment({ unlistedVariablesAreDyn: true }).registerFunction(
@@ -83,7 +82,7 @@ function matchesExpression(expression: string, disk: DiskSpec): boolean {
   try {
     return (
       environment.evaluate(expression, {
-        ...Object.fromEntries(units.map((unit) => [unit, new UnsignedInt(parseByteSize(`1${unit}`) ?? 0)])),
+        ...Object.fromEntries(sizeConstants.map((unit) => [unit, new UnsignedInt(parseByteSize(`1${unit}`) ?? 0)])),
         disk: { ...disk, size: new UnsignedInt(disk.size) },
         system_disk: false,
       }) === true
