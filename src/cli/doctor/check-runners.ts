@@ -1,5 +1,6 @@
 import type { RegisteredRunner, Runners } from "../../adapters/github/actions-settings.ts";
 import { type Lookup, withReason } from "../../adapters/github/github-error.ts";
+import { atLeast } from "../../talos/images/talos-version.ts";
 import { type Finding, type Findings, findingsOf } from "./finding.ts";
 
 const { ok, unknown, warning, error } = findingsOf("runners");
@@ -68,7 +69,7 @@ export function hasLabel({ labels }: RegisteredRunner, required: string): boolea
 }
 
 function isOld({ version = "" }: RegisteredRunner): boolean {
-  return /^\d+\.\d+\.\d+$/.test(version) && version.localeCompare(minimumVersion, "en", { numeric: true }) < 0;
+  return /^\d+\.\d+\.\d+$/.test(version) && !atLeast(version, minimumVersion);
 }
 
 /**

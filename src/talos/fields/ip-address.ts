@@ -1,3 +1,10 @@
+/**
+ * Parses IP addresses and prefixes, as the base of Go's rules in parse-scalar.ts.
+ *
+ * `node:net` differs from Go's `netip`: its `BlockList` finds `10.0.0.1` in the IPv6 prefix `::/0`, and it can't tell
+ * whether a prefix has host bits.
+ */
+
 interface IpAddress {
   readonly value: bigint;
   readonly bits: 32 | 128;

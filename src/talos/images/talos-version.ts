@@ -1,5 +1,7 @@
 /** Parses and compares versions such as `v1.13.8`, `1.13` and `v1.14.0-rc.1`. */
 
+import { comparePrereleases } from "../../shared/compare-prereleases.ts";
+
 export interface TalosVersion {
   readonly major: number;
   readonly minor: number;
@@ -38,7 +40,7 @@ export function releaseOf(text: string): string {
  * Negative when `a` is older, 0 when equal; a pre-release is older than its release (semver 2.0, section 11).
  */
 export function compareTalosVersions(a: TalosVersion, b: TalosVersion): number {
-  return a.major - b.major || a.minor - b.minor || a.patch - b.patch || compareSuffixes(a.suffix, b.suffix);
+  return a.major - b.major || a.minor - b.minor || a.patch - b.patch || comparePrereleases(a.suffix, b.suffix);
 }
 
 /** Counts the minor versions from one version to another: negative downwards, undefined across major versions. */
@@ -56,29 +58,6 @@ export function atLeast(version: string, minimum: string): boolean {
   const want = parseTalosVersion(minimum);
   if (have === undefined || want === undefined) return true;
   return (have.major - want.major || have.minor - want.minor || have.patch - want.patch) >= 0;
-}
-
-function compareSuffixes(a: string, b: string): number {
-  if (a === b) return 0;
-  if (a === "" || b === "") return a === "" ? 1 : -1;
-
-  const left = a.split(".");
-  const right = b.split(".");
-  for (const [index, part] of left.entries()) {
-    const other = right[index];
-    if (other === undefined) return 1;
-    const order = compareIdentifiers(part, other);
-    if (order !== 0) return order;
-  }
-  return left.length - right.length;
-}
-
-function compareIdentifiers(a: string, b: string): number {
-  const [aNumeric, bNumeric] = [/^\d+$/.test(a), /^\d+$/.test(b)];
-  if (aNumeric && bNumeric) return Number(a) - Number(b);
-  if (aNumeric !== bNumeric) return aNumeric ? -1 : 1;
-  if (a === b) return 0;
-  return a < b ? -1 : 1;
 }
 
 /** Like `minorDistance`, but parses the versions first. Also undefined if either is invalid. */

@@ -1,4 +1,10 @@
-/** Implements https://github.com/Masterminds/semver#checking-version-constraints, without hyphen ranges. */
+/**
+ * Implements https://github.com/Masterminds/semver#checking-version-constraints, without hyphen ranges.
+ *
+ * A template has to render as it does in Go, and npm's ranges have other rules for pre-releases, commas and `!=`.
+ */
+
+import { comparePrereleases } from "../../../shared/compare-prereleases.ts";
 import { checkSize, GoTemplateError, unsupportedGoFeature } from "./values.ts";
 
 interface Version {
@@ -45,7 +51,7 @@ function satisfies(version: Version, constraint: string): boolean {
   /** Compares the first `count` numbers of the version and the bound. */
   const compareFirst = (count: number) =>
     [0, 1, 2].slice(0, count).reduce((order, at) => order || (version.numbers[at] ?? 0) - (bound.numbers[at] ?? 0), 0);
-  const order = compareFirst(3) || comparePrereleases(version.prerelease, bound.prerelease);
+  const order = compareFirst(3) || comparePrereleases(version.prerelease ?? "", bound.prerelease ?? "");
   // A partial bound is a range: 1.14.3 is after `1.14` in `order`, but equal to it in `rangeOrder`.
   const rangeOrder = isPartial ? compareFirst(bound.numbers.length) : order;
 
@@ -60,20 +66,4 @@ function satisfies(version: Version, constraint: string): boolean {
   };
   // With `=` or no operator, the version must be in the range.
   return results[operator] ?? (order >= 0 && rangeOrder === 0);
-}
-
-function comparePrereleases(a: string | undefined, b: string | undefined): number {
-  if (a === b) return 0;
-  // A release is newer than its prereleases.
-  if (a === undefined) return 1;
-  if (b === undefined) return -1;
-
-  // `!` sorts before digits and letters, so padded numbers sort numerically, and before words: `rc.2` < `rc.10`.
-  const sortable = (text: string) =>
-    text
-      .split(".")
-      .map((part) => (/^\d+$/.test(part) ? part.padStart(20, "!") : part))
-      .join(" ");
-  if (sortable(a) === sortable(b)) return 0;
-  return sortable(a) < sortable(b) ? -1 : 1;
 }

@@ -1,8 +1,10 @@
 /** What the stages `crds` and `apps` share. All input is read here, so helmfile runs exactly what was approved. */
+
 import type { Cluster } from "../../../desired/cluster/cluster.ts";
 import { durationSeconds } from "../../../desired/cluster/operation-settings.ts";
 import { sha256 } from "../../../diff/digest-plan.ts";
 import type { GateFinding } from "../../../health/gate.ts";
+import { atLeast } from "../../../talos/images/talos-version.ts";
 import type { ConfigNode } from "../../../talos/tree/config-node.ts";
 import { toPlain } from "../../../talos/tree/to-plain.ts";
 import type { HelmfileCall } from "../../ports/helmfile.ts";
@@ -88,7 +90,7 @@ function gateProgram(
   version: string | undefined,
   oldest: string,
 ): readonly GateFinding[] {
-  if (version !== undefined && version.localeCompare(oldest, "en", { numeric: true }) >= 0) return [];
+  if (version !== undefined && atLeast(version, oldest)) return [];
 
   const message =
     version === undefined ? `${program} isn't on the PATH, or doesn't start` : `${program} ${version} is too old`;
