@@ -1,3 +1,5 @@
+import damerauLevenshtein from "damerau-levenshtein";
+
 /** Advice for an error about an unknown word. */
 export interface Suggestion {
   /** The word that was probably meant. */
@@ -25,27 +27,7 @@ export function nearestName(word: string, candidates: readonly string[]): string
 
 /** Counts the insertions, deletions, substitutions and transpositions between two words, up to `limit`. */
 export function editDistance(from: string, to: string, limit: number): number {
+  // The lengths alone rule out a very long word, whose comparison would be slow.
   if (Math.abs(from.length - to.length) >= limit) return limit;
-
-  // A cell is the distance between the first `row` letters of `from` and the first `column` letters of `to`.
-  let beforePrevious: number[] = [];
-  let previous = Array.from({ length: to.length + 1 }, (_, index) => index);
-  for (let row = 1; row <= from.length; row++) {
-    const current = [row];
-    for (let column = 1; column <= to.length; column++) {
-      const same = from[row - 1] === to[column - 1];
-      const swapped = row > 1 && column > 1 && from[row - 1] === to[column - 2] && from[row - 2] === to[column - 1];
-      const deletion = at(previous, column) + 1;
-      const insertion = at(current, column - 1) + 1;
-      const substitution = at(previous, column - 1) + (same ? 0 : 1);
-      const transposition = swapped ? at(beforePrevious, column - 2) + 1 : Number.POSITIVE_INFINITY;
-      current.push(Math.min(deletion, insertion, substitution, transposition));
-    }
-    [beforePrevious, previous] = [previous, current];
-  }
-  return Math.min(limit, at(previous, to.length));
-}
-
-function at(row: readonly number[], column: number): number {
-  return row[column] ?? Number.POSITIVE_INFINITY;
+  return Math.min(limit, damerauLevenshtein(from, to).steps);
 }
