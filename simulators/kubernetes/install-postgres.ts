@@ -1,5 +1,5 @@
 /**
- * A database of CloudNativePG v1.30.0, with the labels, budgets and switchover that we observed in a real cluster.
+ * A database of CloudNativePG v1.30.0, with the labels, budgets and switchover of a real cluster.
  * Its volumes can move between nodes, as on Ceph.
  */
 import { asObject, type JsonObject } from "./objects/json.ts";

@@ -79,7 +79,7 @@ async function startLab(trial: Trial): Promise<void> {
 
 /**
  * `setup` can't reach the nodes from here, so the jobs use the talosconfig of their runner.
- * The Renovate rules are for the manual test that CONTRIBUTING.md describes.
+ * The Renovate rules are for the optional steps, not in CI, that CONTRIBUTING.md describes.
  */
 function setUp(trial: Trial): Promise<void> {
   return mergeSetup(trial, ["--reviewers=none", "--on-merge=sync", "--backups=artifact", "--renovate=propose"]);

@@ -1,5 +1,5 @@
 /**
- * Longhorn v1.12.1. Its objects have the fields that we observed on a real cluster, and follow the world without delay.
+ * Longhorn v1.12.1. Its objects have the fields of a real cluster, and follow the world without delay.
  *
  * The rules are from controller/volume_controller.go and controller/instance_manager_controller.go. All options name
  * nodes as the settings do, and the objects name them as Kubernetes does.
@@ -22,7 +22,7 @@ import { pod, type World, type WorldNode } from "./world.ts";
 const namespace = "longhorn-system";
 export const volumeName = "pvc-3f9c1a52-7b0e-4d68-9a41-c5e2d7f80b63";
 
-/** The check that `setup` used to propose, and that existing clusters still have in their settings. */
+/** A user's own check of the storage, which applies in addition to the storage rule. */
 export const longhornCheck = {
   description: "Longhorn's volumes are healthy",
   apiVersion: "longhorn.io/v1beta2",

@@ -1,5 +1,5 @@
 /**
- * Rook v1.20.6 with Ceph 20.2.4, as observed in a real cluster.
+ * Rook v1.20.6 with Ceph 20.2.4, as it behaves in a real cluster.
  *
  * It has one pool whose failure domain is the host, and a placement group on every combination of OSDs. All options name
  * nodes as the settings do.
@@ -18,7 +18,7 @@ import {
 } from "./storage-system.ts";
 import { pod, type World, type WorldNode } from "./world.ts";
 
-/** The check that `setup` used to propose, and that existing clusters still have in their settings. */
+/** A user's own check of the storage, which applies in addition to the storage rule. */
 export const cephCheck = {
   description: "Ceph is healthy",
   apiVersion: "ceph.rook.io/v1",

@@ -1,4 +1,4 @@
-/** The expected codes, texts and times were measured on Talos 1.13.9. */
+/** The expected codes, texts and times are those of a real Talos 1.13.9. */
 import { Readable } from "node:stream";
 import { Code } from "@connectrpc/connect";
 import { describe, expect, test } from "vitest";
