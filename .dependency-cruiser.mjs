@@ -31,7 +31,7 @@ const design = [
     {
       path: [
         "^(node:)?(fs|http|http2|https|net|tls|child_process|process|worker_threads)",
-        "^src/shared/(proxy/|network)",
+        "^src/shared/(proxy|network)/",
       ],
     },
   ),

@@ -8,7 +8,7 @@ const printPauses = `import timers from "node:timers/promises";
 
 const script = `import { realClock as clock } from "./src/adapters/clock/real-clock.ts";
   import { readUntilSure } from "./src/operations/execution/poll.ts";
-  import { fetchRetrying } from "./src/shared/network.ts";
+  import { fetchRetrying } from "./src/shared/network/fetch-retrying.ts";
   const { signal } = new AbortController();
   await readUntilSure(async () => "down", () => true, { clock, signal });
   await fetchRetrying("http://localhost", {}, { signal, timeoutMs: 1000, fetch: async () => new Response("", { status: 503 }) });

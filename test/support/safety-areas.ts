@@ -29,7 +29,8 @@ const areas: Readonly<Record<string, SafetyArea>> = {
   checks: {
     sources: [
       "src/health/gates/{check-failure,run-checks}.ts",
-      "src/operations/{engine/gates/gate-checks,engine/gates/gate-flags,rules/accepted-failures,rules/failing-checks}.ts",
+      "src/operations/engine/gates/{find-failing-checks,gate-checks,gate-flags,list-exempt,with-accepted-failures}.ts",
+      "src/operations/rules/{accepted-failures,failing-checks}.ts",
     ],
     tests: [
       "test/health/run-checks.test.ts",

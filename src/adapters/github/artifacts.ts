@@ -4,14 +4,10 @@ import { basename, dirname } from "node:path";
 import type { Abortable } from "../../health/probes.ts";
 import type { Destination, StoredFile } from "../../operations/ports/snapshot-store.ts";
 import { NameTakenError, StoreFullError, UnreadableFileError, UserError } from "../../shared/errors.ts";
-import {
-  describeFailure,
-  fetchRetrying,
-  isOutageStatus,
-  readText,
-  transferTimeoutMs,
-  untilAborted,
-} from "../../shared/network.ts";
+import { fetchRetrying, transferTimeoutMs } from "../../shared/network/fetch-retrying.ts";
+import { readText } from "../../shared/network/read-text.ts";
+import { describeFailure, isOutageStatus } from "../../shared/network/request-failures.ts";
+import { untilAborted } from "../../shared/network/until-aborted.ts";
 import { readDefaultBranch } from "./commits.ts";
 import { type GitHub, openApi } from "./connect-github.ts";
 import { describeResponse, quoteMessage } from "./describe-request.ts";

@@ -1,4 +1,4 @@
-import { isOutageStatus } from "../../shared/network.ts";
+import { isOutageStatus } from "../../shared/network/request-failures.ts";
 import { fieldsOf, parseJson } from "../../shared/untrusted-json.ts";
 
 /** A response that didn't come from GitHub's API, or not in full. Its status says nothing about the resource. */

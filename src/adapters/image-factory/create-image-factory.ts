@@ -2,17 +2,15 @@ import { createHash } from "node:crypto";
 import { isIP } from "node:net";
 import * as z from "zod/mini";
 import { UserError } from "../../shared/errors.ts";
+import { type Fetch, fetchRetrying, type RetryOptions } from "../../shared/network/fetch-retrying.ts";
+import { manifestTypes } from "../../shared/network/manifest-types.ts";
+import { readText } from "../../shared/network/read-text.ts";
 import {
   describeFailure,
-  type Fetch,
-  fetchRetrying,
   isInterrupted,
   isNetworkFailure,
   isOutageStatus,
-  manifestTypes,
-  type RetryOptions,
-  readText,
-} from "../../shared/network.ts";
+} from "../../shared/network/request-failures.ts";
 import { parseJson, textField } from "../../shared/untrusted-json.ts";
 import type { ImageFactory } from "../../talos/schematic/image-factory.ts";
 

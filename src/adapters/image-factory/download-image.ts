@@ -4,7 +4,9 @@ import { createReadStream } from "node:fs";
 import { type FileHandle, mkdir, open, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
 import { systemErrorCode, UserError } from "../../shared/errors.ts";
-import { describeFailure, fetchRetrying, readText, transferTimeoutMs } from "../../shared/network.ts";
+import { fetchRetrying, transferTimeoutMs } from "../../shared/network/fetch-retrying.ts";
+import { readText } from "../../shared/network/read-text.ts";
+import { describeFailure } from "../../shared/network/request-failures.ts";
 
 export interface Download {
   readonly url: string;

@@ -3,7 +3,9 @@
 import { unescape as decodeLeniently } from "node:querystring";
 import type { CallService, ServiceRequest } from "../../operations/ports/notifier.ts";
 import { UserError } from "../../shared/errors.ts";
-import { describeFailure, fetchRetrying, isNetworkFailure, isOutageStatus, readText } from "../../shared/network.ts";
+import { fetchRetrying } from "../../shared/network/fetch-retrying.ts";
+import { readText } from "../../shared/network/read-text.ts";
+import { describeFailure, isNetworkFailure, isOutageStatus } from "../../shared/network/request-failures.ts";
 
 /** A request to a secret URL. `text` is sent unchanged. Without `text`, `body` is sent as JSON. */
 export interface UrlRequest extends ServiceRequest {

@@ -3,7 +3,7 @@ import { join, resolve, sep } from "node:path";
 import type { SecretSettings } from "../../desired/cluster/cluster.ts";
 import type { SecretLookup, SecretStore } from "../../desired/secrets/secret-store.ts";
 import { UserError } from "../../shared/errors.ts";
-import type { Fetch } from "../../shared/network.ts";
+import type { Fetch } from "../../shared/network/fetch-retrying.ts";
 import { type AkeylessLogin, createAkeylessStore } from "./akeyless.ts";
 import { createCommandStore } from "./command.ts";
 import { createFileStore, type FileStoreOptions } from "./file.ts";

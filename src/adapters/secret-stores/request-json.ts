@@ -1,12 +1,7 @@
 import { UserError, type UserErrorOptions } from "../../shared/errors.ts";
-import {
-  describeFailure,
-  type Fetch,
-  fetchRetrying,
-  isNetworkFailure,
-  isOutageStatus,
-  readText,
-} from "../../shared/network.ts";
+import { type Fetch, fetchRetrying } from "../../shared/network/fetch-retrying.ts";
+import { readText } from "../../shared/network/read-text.ts";
+import { describeFailure, isNetworkFailure, isOutageStatus } from "../../shared/network/request-failures.ts";
 import { parseJson } from "../../shared/untrusted-json.ts";
 
 export interface HttpOptions {

@@ -6,15 +6,9 @@ import type { BucketSettings } from "../../desired/cluster/cluster.ts";
 import type { Abortable } from "../../health/probes.ts";
 import type { Destination, StoredFile } from "../../operations/ports/snapshot-store.ts";
 import { StoreFullError, systemErrorCode, UnreadableFileError, UserError } from "../../shared/errors.ts";
-import {
-  describeFailure,
-  type Fetch,
-  fetchRetrying,
-  isNetworkFailure,
-  isOutageStatus,
-  transferTimeoutMs,
-  untilAborted,
-} from "../../shared/network.ts";
+import { type Fetch, fetchRetrying, transferTimeoutMs } from "../../shared/network/fetch-retrying.ts";
+import { describeFailure, isNetworkFailure, isOutageStatus } from "../../shared/network/request-failures.ts";
+import { untilAborted } from "../../shared/network/until-aborted.ts";
 import type { Environment } from "../../shared/proxy/choose-proxy.ts";
 
 interface Bucket extends BucketSettings {

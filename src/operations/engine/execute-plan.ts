@@ -37,12 +37,12 @@ import { listShownAtEnd, listShownAtStart } from "./current-findings.ts";
 import type { OperationContext } from "./open-operation.ts";
 import type { ExecutablePlan } from "./planning/executable-plan.ts";
 import type { OperationResult } from "./planning/operation-spec.ts";
+import { withReconnect } from "./reconnect.ts";
 import { recordApplied } from "./record-applied.ts";
 import { recordBadChanges } from "./record-bad-changes.ts";
 import { recordInactive } from "./record-inactive.ts";
 import { createProgressRedactor } from "./redact-cluster-text.ts";
 import { reportLateFailures } from "./report-late-failures.ts";
-import { withReconnect } from "./resume.ts";
 import { uncordonAfterPause } from "./uncordon-after-pause.ts";
 
 /** Ends the operation before anything changes. */

@@ -7,7 +7,7 @@ import { findAbsentNodes, withoutNodes } from "../../health/absent-workers.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
 import { UserError } from "../../shared/errors.ts";
 import { type Component, components } from "../../talos/images/kubernetes-images.ts";
-import { withReconnect } from "../engine/resume.ts";
+import { withReconnect } from "../engine/reconnect.ts";
 import { rollOut } from "../engine/rollout/roll-out.ts";
 import { checkStop, type Execution, type ExecutionResult, type NextWork, pauseOrFail } from "../execution/execution.ts";
 import { poll, retryKubernetes, waitInStages } from "../execution/poll.ts";

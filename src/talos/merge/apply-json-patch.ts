@@ -1,7 +1,7 @@
 import { type ConfigNode, equalNodes, type ListNode, type MapNode, mapChildren } from "../tree/config-node.ts";
 import { type ConfigDocument, documentId, type MachineConfig } from "../tree/machine-config.ts";
 import type { JsonOperation, JsonPatch } from "./config-patch.ts";
-import { patchError } from "./merge-place.ts";
+import { patchError } from "./patch-error.ts";
 
 /**
  * Applies RFC 6902 operations to a single-document config. Throws `patch_failed`.

@@ -16,7 +16,8 @@ import { applyJsonPatch } from "./apply-json-patch.ts";
 import type { ConfigPatch, Deletion, StrategicPatch } from "./config-patch.ts";
 import { deleteAt } from "./delete-at.ts";
 import { mergeNodes } from "./merge-nodes.ts";
-import { type MergeContext, MergePlace, patchError } from "./merge-place.ts";
+import { type MergeContext, MergePlace } from "./merge-place.ts";
+import { patchError } from "./patch-error.ts";
 import { isEmptyRoot } from "./read-patch-document.ts";
 
 export interface PatchedConfig {

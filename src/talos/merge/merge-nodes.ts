@@ -8,7 +8,7 @@ import type { MergePlace } from "./merge-place.ts";
 
 /**
  * Merges a patch's value into the base value, like Talos' strategic merge. Each value keeps the origin of the layer
- * that wrote it. `MergeRule` in merge-place.ts explains the values of `place.rule`. Throws `patch_failed`.
+ * that wrote it. `MergeRule` in merge-rule.ts explains the values of `place.rule`. Throws `patch_failed`.
  * See Talos v1.13.9, pkg/machinery/config/merge/merge.go.
  */
 export function mergeNodes(base: ConfigNode, patch: ConfigNode, place: MergePlace): ConfigNode {

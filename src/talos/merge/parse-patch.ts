@@ -1,7 +1,7 @@
 import type { ConfigNode, MapNode } from "../tree/config-node.ts";
 import { type ParseOptions, parseYaml } from "../tree/parse-yaml.ts";
 import type { ConfigPatch, JsonOperation } from "./config-patch.ts";
-import { patchError } from "./merge-place.ts";
+import { patchError } from "./patch-error.ts";
 import { readPatchDocument } from "./read-patch-document.ts";
 
 /**

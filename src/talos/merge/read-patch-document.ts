@@ -3,7 +3,7 @@ import type { ConfigNode, ConfigPath, MapNode } from "../tree/config-node.ts";
 import { isEmpty, mapChildren, scalarAt } from "../tree/config-node.ts";
 import { type DocumentId, documentId } from "../tree/machine-config.ts";
 import type { Deletion, PatchDocument } from "./config-patch.ts";
-import { patchError } from "./merge-place.ts";
+import { patchError } from "./patch-error.ts";
 
 /**
  * The keys that identify the root document.

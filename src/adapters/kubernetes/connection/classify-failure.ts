@@ -2,7 +2,7 @@
 
 import type { KubernetesProblem } from "../../../health/observation.ts";
 import { systemErrorCode, UserError } from "../../../shared/errors.ts";
-import { isRejectedCertificate, isUnknownAuthority } from "../../../shared/network.ts";
+import { isRejectedCertificate, isUnknownAuthority } from "../../../shared/network/certificate-errors.ts";
 import { ProxyError } from "../../../shared/proxy/proxy-error.ts";
 import { ApiFailure } from "./api-failure.ts";
 import { callTimeoutCode, connectTimeoutCode, type RequestLimits, responseTooLargeCode } from "./send-request.ts";

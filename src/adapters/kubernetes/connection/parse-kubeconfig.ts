@@ -2,7 +2,7 @@
 import { parse, stringify } from "yaml";
 import * as z from "zod/mini";
 import { UserError } from "../../../shared/errors.ts";
-import { fixKeyLabel } from "../../../shared/network.ts";
+import { fixKeyLabel } from "../../../shared/network/fix-key-label.ts";
 
 export interface Kubeconfig {
   readonly server: string;

@@ -4,7 +4,7 @@ import type { SecureContext, TLSSocket } from "node:tls";
 import { connect } from "node:tls";
 import type { Transport } from "@connectrpc/connect";
 import { createGrpcTransport } from "@connectrpc/connect-node";
-import { isUnknownAuthority } from "../../../shared/network.ts";
+import { isUnknownAuthority } from "../../../shared/network/certificate-errors.ts";
 import { openTunnel } from "../../../shared/proxy/open-tunnel.ts";
 import { SilentProxyError } from "../../../shared/proxy/proxy-error.ts";
 import type { Endpoint } from "../talosconfig/parse-endpoint.ts";

@@ -1,7 +1,7 @@
 /** Explains failures without a gRPC status: the network, TLS or the connection failed. */
 import { Code, type ConnectError } from "@connectrpc/connect";
 import type { NodeProblem } from "../../../diff/live-nodes.ts";
-import { isRejectedCertificate, isUnknownAuthority } from "../../../shared/network.ts";
+import { isRejectedCertificate, isUnknownAuthority } from "../../../shared/network/certificate-errors.ts";
 import { findProxyError } from "../../../shared/proxy/proxy-error.ts";
 import {
   type Attempt,

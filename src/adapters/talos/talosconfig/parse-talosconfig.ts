@@ -2,7 +2,7 @@ import { parseDocument } from "yaml";
 import * as z from "zod/mini";
 import { UserError } from "../../../shared/errors.ts";
 import { nearestName } from "../../../shared/nearest-name.ts";
-import { fixKeyLabel } from "../../../shared/network.ts";
+import { fixKeyLabel } from "../../../shared/network/fix-key-label.ts";
 import { parseProxy } from "../../../shared/proxy/parse-proxy.ts";
 
 export interface TalosContext {

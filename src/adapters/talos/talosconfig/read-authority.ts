@@ -2,7 +2,7 @@
 import { createPrivateKey, type KeyObject, X509Certificate } from "node:crypto";
 import { objectIdentifier, sequence, tlv } from "../../../shared/der.ts";
 import { UserError } from "../../../shared/errors.ts";
-import { fixKeyLabel } from "../../../shared/network.ts";
+import { fixKeyLabel } from "../../../shared/network/fix-key-label.ts";
 
 export interface TalosAuthority {
   readonly certificate: X509Certificate;

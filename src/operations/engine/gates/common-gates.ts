@@ -16,8 +16,9 @@ import { isOwnCordon } from "../current-findings.ts";
 import { changingTasks, type ExecutablePlan, type PlanInputs, replaceFindings } from "../planning/executable-plan.ts";
 import type { OperationSpec, PreparePorts } from "../planning/operation-spec.ts";
 import { withJobs } from "../planning/plan-jobs.ts";
+import { findFailingChecks } from "./find-failing-checks.ts";
 import { gateBadChanges } from "./gate-bad-changes.ts";
-import { findFailingChecks, gateChecks, withAcceptedFailures } from "./gate-checks.ts";
+import { gateChecks } from "./gate-checks.ts";
 import { gateDangers } from "./gate-dangers.ts";
 import { gateElections, gateRefusedConfigs, gateUnverified } from "./gate-effects.ts";
 import { gateFirewall } from "./gate-firewall.ts";
@@ -36,6 +37,7 @@ import { gateSuspects } from "./gate-suspects.ts";
 import { gateTakeover } from "./gate-takeover.ts";
 import { gateTrustdOrder } from "./gate-trustd.ts";
 import { gateUnhealthyNodes } from "./gate-unhealthy-nodes.ts";
+import { withAcceptedFailures } from "./with-accepted-failures.ts";
 
 /** Adds the findings of the common gates to those of the planner. */
 export async function withCommonGates(

@@ -1,76 +1,17 @@
-/** Runs the user's checks during planning. A failing check never blocks the plan, and only produces a warning. */
+/** Reports the user's checks in a plan. A failing check never blocks the plan, and only produces a warning. */
 
-import { guardsAll, type HealthCheck } from "../../../desired/cluster/cluster.ts";
-import { unlessEtcdIsDown } from "../../../health/etcd-outage.ts";
+import { guardsAll } from "../../../desired/cluster/cluster.ts";
 import { asWarning, type GateFinding } from "../../../health/gate.ts";
 import { type CheckFailure, listEvidence } from "../../../health/gates/check-failure.ts";
-import { findFailures, skippedChecks } from "../../../health/gates/run-checks.ts";
-import type { NodeIntent } from "../../../health/intent.ts";
-import type { Abortable } from "../../../health/probes.ts";
-import { isRepair } from "../../../health/repair.ts";
+import { skippedChecks } from "../../../health/gates/run-checks.ts";
 import { requireConsent } from "../../../health/require-consent.ts";
-import { withoutOverruled } from "../../../health/storage/accepted-holds.ts";
-import { listStorageFailures } from "../../../health/storage/storage-health.ts";
-import { hashAccepted, splitAccepted } from "../../rules/accepted-failures.ts";
+import { splitAccepted } from "../../rules/accepted-failures.ts";
 import { offerToAccept } from "../../rules/describe-checks.ts";
-import { acceptsFailures, findWorseStorage, isWorse } from "../../rules/failing-checks.ts";
-import { guardsRevert, isRemedy } from "../../rules/revert-first.ts";
-import { isCordonedSinceReboot, isRevertOf } from "../../rules/rollout-scope.ts";
-import { unverifiedBaseline } from "../../state/operation-record.ts";
-import { takesNodeDown } from "../../state/planned-task.ts";
-import { bindAccepted } from "../planning/bind-plan.ts";
-import { acceptedPrefix } from "../planning/compare-digests.ts";
+import { isWorse } from "../../rules/failing-checks.ts";
 import { changingTasks, type ExecutablePlan, hasDisruptiveWork } from "../planning/executable-plan.ts";
-import type { OperationSpec, PreparePorts } from "../planning/operation-spec.ts";
-
-interface CheckResults {
-  readonly failures: readonly CheckFailure[];
-  /** The checks that couldn't run, because etcd is down. */
-  readonly skipped?: readonly HealthCheck[];
-}
-
-/** Runs the checks that apply to the plan once. There are none unless a rollout changes or verifies a node. */
-export async function findFailingChecks(
-  plan: ExecutablePlan,
-  { cluster }: OperationSpec,
-  { access }: PreparePorts,
-  abortable: Abortable,
-): Promise<CheckResults> {
-  const { prepared, rollouts = [], unverifiedNodes = [] } = plan;
-  const hasWork = prepared.nodes.some(({ unchanged }) => !unchanged) || unverifiedNodes.length > 0;
-  if (rollouts.length === 0 || !hasWork) return { failures: [] };
-
-  const applying = hasDisruptiveWork(plan) ? cluster.checks : cluster.checks.filter(guardsAll);
-  const checks = withoutOverruled(applying, plan.acceptedHolds);
-  const run = (limited: Abortable) => findFailures(checks, access.kubernetes, limited);
-  const failures = await unlessEtcdIsDown(Promise.resolve(prepared.observation), run, abortable);
-  return failures === undefined ? { failures: [], skipped: checks } : { failures: [...failures, ...listWorse(plan)] };
-}
-
-/** Lists the storage that an unfinished operation has left worse than it was, if that holds up any of the plan's work. */
-function listWorse(plan: ExecutablePlan): readonly CheckFailure[] {
-  const { storage = [], observation } = plan.prepared;
-  const baseline = plan.carryover?.checkBaseline;
-  if (baseline?.kind !== "recorded" || observation.kubernetes.kind !== "read") return [];
-
-  const tasks = changingTasks(plan);
-  const stayedUp = plan.unverifiedNodes?.some((entry) => !unverifiedBaseline(entry)?.probeTargets?.hasRebooted);
-  const outagesOnly = tasks.length > 0 && tasks.every(takesNodeDown) && !stayedUp;
-  return findWorseStorage(listStorageFailures(storage, plan.acceptedHolds), baseline, { outagesOnly });
-}
-
-/** Sets the failures that `--allow failing-checks` accepts, and binds the approval to them. */
-export function withAcceptedFailures(
-  plan: ExecutablePlan,
-  { failures }: CheckResults,
-  spec: OperationSpec,
-): ExecutablePlan {
-  if (!acceptsFailures(plan.intent.consents)) return plan;
-  if (spec.previous !== undefined) return { ...plan, acceptedFailures: spec.previous.acceptedFailures };
-
-  const { ids, bound } = bindAccepted(plan.prepared, acceptedPrefix, hashAccepted(failures), spec);
-  return { ...plan, acceptedFailures: ids, prepared: bound };
-}
+import type { OperationSpec } from "../planning/operation-spec.ts";
+import type { CheckResults } from "./find-failing-checks.ts";
+import { listExempt } from "./list-exempt.ts";
 
 /** Turns the failing checks into warnings that say what the operation does about them. */
 export function gateChecks(
@@ -124,35 +65,6 @@ function listOthers({ intent }: ExecutablePlan, exempt: readonly string[]): read
 function isAllExempt(plan: ExecutablePlan, exempt: readonly string[]): boolean {
   const tasks = changingTasks(plan);
   return tasks.length > 0 && tasks.every(({ intent }) => exempt.includes(intent.node.name));
-}
-
-/**
- * Lists the nodes whose change may be the fix, and so starts although the check fails: a repair, a replacement for an
- * unverified change, a revert, or the change of a node that is still cordoned after a reboot. A revert that reboots is
- * only exempt from checks with `onFailure: revert`.
- */
-function listExempt(check: HealthCheck | undefined, plan: ExecutablePlan, spec: OperationSpec): readonly string[] {
-  const { intent, prepared, rounds, nodesToRevert = [], replacedNodes = [] } = plan;
-  const journal = { rounds, nodesToRevert, replacedNodes };
-  const cordoned = listCordonedSinceReboot(plan, spec);
-  const mayRemediate = (work: NodeIntent) =>
-    isRepair(prepared.observation, work.node.name, intent) || isRemedy(work, journal);
-  const isExempt = (work: NodeIntent) =>
-    mayRemediate(work) ||
-    cordoned.includes(work.node.name) ||
-    (isRevertOf(work.node.name, journal) && !guardsRevert(check));
-  return intent.nodes.filter(isExempt).map(({ node }) => node.name);
-}
-
-/** Lists the nodes that don't wait for checks that can't run. With `--allow failing-checks`, the checks do run. */
-function listCordonedSinceReboot(plan: ExecutablePlan, { previous }: OperationSpec): readonly string[] {
-  if (acceptsFailures(plan.intent.consents)) return [];
-
-  const { observation } = plan.prepared;
-  const entries = new Map((previous?.nodes ?? plan.unverifiedNodes)?.map((entry) => [entry.name, entry]));
-  return observation.nodes
-    .filter((observed) => isCordonedSinceReboot(entries.get(observed.node.name), observed, observation))
-    .map(({ node }) => node.name);
 }
 
 function describeEffect({ check }: Partial<CheckFailure>, exempt: readonly string[], isAwaited: boolean): string {

@@ -17,7 +17,7 @@ import { isOwnConfig } from "../../rules/own-config.ts";
 import { bootedSystem, parseBootedSystem } from "../../state/booted-system.ts";
 import { mayHaveRebooted } from "../../state/node-attempt.ts";
 import { type NodeRecord, shortHash } from "../../state/operation-record.ts";
-import { withReconnect } from "../resume.ts";
+import { withReconnect } from "../reconnect.ts";
 import { readLive } from "./baseline.ts";
 import { findPreviousConfig } from "./previous-config.ts";
 import type { Restoration } from "./restore-node.ts";

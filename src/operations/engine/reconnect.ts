@@ -12,74 +12,16 @@
  * m02. If the reboot request never arrived, the task starts over.
  */
 
-import type { Node, OperationSettings } from "../../desired/cluster/cluster.ts";
-import { isRunnerCutOff } from "../../health/api-outage.ts";
-import { isSettled } from "../../health/node-state.ts";
-import { isUnreachableSymptom } from "../../health/node-symptoms.ts";
-import type { NodeProbe } from "../../health/probes.ts";
+import type { Node } from "../../desired/cluster/cluster.ts";
 import { UserError } from "../../shared/errors.ts";
-import { checkStop, type Execution } from "../execution/execution.ts";
-import { poll, retry, type Timing } from "../execution/poll.ts";
-import { findUnhealthy } from "../execution/unhealthy-node.ts";
+import type { Execution } from "../execution/execution.ts";
+import { retry } from "../execution/poll.ts";
 import { wasReplacedManually } from "../rules/interrupted-change.ts";
-import { limitOf, obstacleOf } from "../rules/obstacles.ts";
+import { limitOf } from "../rules/obstacles.ts";
 import { hasSentConfig } from "../state/node-attempt.ts";
-import { bootSecondsLeft, isFinished, type NodeRecord, openChangeOf } from "../state/operation-record.ts";
 import { changedSincePlan } from "../steps/read-own-config.ts";
-import { watchSeconds } from "../steps/verify-node.ts";
-
-interface SettleOptions extends Timing {
-  readonly probe: NodeProbe;
-  readonly limits: OperationSettings;
-}
-
-/** The time to confirm a config in try mode, after the node has been watched. */
-const confirmMs = 60_000;
-/** The time for Talos to restore the previous config, after try mode has expired. */
-const restoreMs = 60_000;
-
-/**
- * Waits for a node to finish booting, and for try mode to expire if too little time is left to verify the config.
- *
- * Otherwise, Talos would restore the old config during verification. The task applies the new config again afterward.
- * See Talos v1.13.9, internal/app/machined/pkg/runtime/v1alpha1/v1alpha1_runtime.go.
- */
-export async function awaitSettled(node: Node, entry: NodeRecord | undefined, options: SettleOptions): Promise<void> {
-  const { probe, limits, clock, signal } = options;
-  // Infinity if no config is in try mode.
-  const tryLeftMs = (openChangeOf(entry)?.revertsAt ?? Number.POSITIVE_INFINITY) - clock.now();
-  const neededMs = watchSeconds(node, limits) * 1000 + confirmMs;
-  if (tryLeftMs < neededMs) await clock.sleep(Math.max(0, tryLeftMs + restoreMs), signal);
-
-  const { start, disruption } = entry?.attempt ?? {};
-  if (isFinished(entry) || start === undefined || disruption === undefined) return;
-
-  const hasBooted = async () => isSettled(await probe.observe(node, { signal })) || undefined;
-  await poll(hasBooted, options, bootSecondsLeft(disruption, limits, clock.now()));
-}
-
-/** Checks whether an error only means that the connection was lost, so that the work can resume automatically. */
-export async function isLostConnection(error: unknown, execution: Execution, node?: Node): Promise<boolean> {
-  if (!(error instanceof UserError) || checkStop(execution)) return false;
-
-  // In these operations, the node or the API may really be down.
-  const { traits, nodes, repairs = [] } = execution.intent;
-  const expectsOutage = traits.removesNode || nodes.some(({ staysAway, pausesEtcd }) => staysAway || pausesEtcd);
-  if (expectsOutage || (node && repairs.includes(node.name))) return false;
-
-  const symptoms = findUnhealthy(error)?.symptoms;
-  // The lock expires if it can't be renewed. `reconnect` finds out whether another process has taken it since.
-  const hasLostLock = error.code === "lock_held";
-  if (symptoms === undefined && (isUnanswered(error) || hasLostLock)) return true;
-
-  // An `elsewhere` symptom is a failure whose cause may not be on this node.
-  const isNodeAtFault = symptoms?.some((symptom) => !isUnreachableSymptom(symptom) && symptom.kind !== "elsewhere");
-  if (isNodeAtFault) return false;
-
-  // An unreachable node may be broken. Only blame the connection if everything else is unreachable too.
-  // `around` always reads Kubernetes and the control plane, so no further nodes are requested.
-  return isRunnerCutOff(await execution.observer.around([]), node);
-}
+import { awaitSettled } from "./await-settled.ts";
+import { isLostConnection, isUnanswered } from "./is-lost-connection.ts";
 
 /**
  * Waits until this process holds the lock again, and the node whose work was interrupted has settled.
@@ -140,5 +82,3 @@ export async function withReconnect<T>(work: () => Promise<T>, execution: Execut
   await reconnect(execution);
   return work();
 }
-
-const isUnanswered = (error: UserError): boolean => obstacleOf(error) === "no_answer";
