@@ -16,6 +16,7 @@ export const packages = {
     "minio-server=2025.01.20.14.49.07",
     "ntfy=2.21.0",
     "runc=1.4.1",
+    "shellcheck=0.11.0",
     "talosctl=1.12.6",
     "zizmor=1.23.1",
   ],

@@ -7,7 +7,8 @@ mount --no-mtab -t tmpfs tmpfs /run
 
 # For the host, this may be root. Kubelets and runc must not change its cgroups or its kernel's settings.
 mount --bind -o ro /proc/sys /proc/sys
-for folder in $(grep ' /sys/fs/cgroup' /proc/self/mounts | cut -d ' ' -f 2); do
+cgroups=$(grep ' /sys/fs/cgroup' /proc/self/mounts | cut -d ' ' -f 2)
+for folder in $cgroups; do
   mount -o remount,bind,ro "$folder"
 done
 
