@@ -74,6 +74,14 @@ function inTwoUnits(greater: number, unit: string, rest: number, restUnit: strin
   return rest === 0 ? `${greater} ${unit}` : `${greater} ${unit} ${rest} ${restUnit}`;
 }
 
+/** Spells out a configured duration in one unit, for a sentence: `90 seconds`, `10 minutes`, `2 hours`. */
+export function durationInWords(seconds: number): string {
+  if (seconds < 120 && seconds !== 60) return plural(seconds, "second");
+
+  const minutes = Math.round(seconds / 60);
+  return minutes % 60 === 0 ? plural(minutes / 60, "hour") : plural(minutes, "minute");
+}
+
 /** How many characters `underlineWord` shows before the word and in total, so that the line fits on a phone. */
 const excerptLength = { before: 40, total: 100 };
 
@@ -100,6 +108,11 @@ export function bytesText(bytes: number): string {
   const power = Math.min(units.length - 1, Math.floor(Math.log2(Math.max(1, bytes)) / 10));
   const amount = bytes / 1024 ** power;
   return `${power === 0 ? amount : amount.toFixed(1)} ${units[power]}`;
+}
+
+/** Formats a size in decimal units, as on a disk's label. */
+export function diskSizeText(bytes: number): string {
+  return bytes < 1e9 ? `${Math.round(bytes / 1e6)} MB` : `${Math.round(bytes / 1e9)} GB`;
 }
 
 /** Escapes invisible characters, joins the lines, and truncates the result to `maxLength` characters. */

@@ -1,4 +1,8 @@
-/** Parses scalars by Go's rules. The `parse` functions return undefined for text that Go rejects. */
+/**
+ * Parses scalars by Go's rules. The `parse` functions return undefined for text that Go rejects.
+ *
+ * They use no library, because they have to accept exactly the durations, sizes and addresses that Talos accepts.
+ */
 
 import { isIpAddress } from "./ip-address.ts";
 
@@ -38,6 +42,9 @@ export function parseDuration(text: string): number | undefined {
   const seconds = parts.reduce((sum, [, count, unit = ""]) => sum + Number(count) * (unitSeconds[unit] ?? 0), 0);
   return text.startsWith("-") ? -seconds : seconds;
 }
+
+/** The constants for sizes in a CEL selector, such as `disk.size > 100u * GB`. */
+export const sizeConstants = ["kB", "MB", "GB", "TB", "PB", "EB", "KiB", "MiB", "GiB", "TiB", "PiB", "EiB"];
 
 const prefixExponents: Readonly<Record<string, number>> = { k: 1, m: 2, g: 3, t: 4, p: 5, e: 6 };
 
