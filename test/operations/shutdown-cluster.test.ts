@@ -7,11 +7,20 @@ import { Longhorn } from "../support/world/longhorn.ts";
 import { openPorts } from "../support/world/open-ports.ts";
 import { operateScene } from "../support/world/operate-scene.ts";
 import { Rook } from "../support/world/rook.ts";
+import { needsNoReboot, syncing } from "../support/world/sync-configs.ts";
 import { pod, World } from "../support/world/world.ts";
 
 const abortable = { signal: new AbortController().signal };
 const never = () => new Promise<never>(() => undefined);
 const allOff = { m1: "off", m2: "off", m3: "off", w1: "off" };
+/** What a shutdown does to a cluster, and no operation may. */
+const violations = [
+  "write-without-lock",
+  "write-before-gate",
+  "control-planes-down",
+  "quorum-lost",
+  "went-undrained",
+] as const;
 
 function createWorld() {
   const roles = { m1: "controlplane", m2: "controlplane", m3: "controlplane", w1: "worker" } as const;
@@ -24,7 +33,7 @@ function addApp(world: World, node: string, name: string, more = {}) {
 }
 
 /** Runs the command, and records when each node was told to shut down, and which pods with volumes ran then. */
-async function shutDown(
+async function startShutdown(
   world: World,
   change: (ports: ShutdownPorts) => Partial<ShutdownPorts> = () => ({}),
   listed = world.nodes.map(({ node }) => node),
@@ -53,14 +62,14 @@ async function shutDown(
   const base = { ...opened, direct, forwarded };
   const ports = { ...base, ...change(base) };
 
-  const run = async () => {
-    const plan = await planShutdown(listed, ports, abortable);
-    return shutdownCluster(plan, ports, { onApps() {}, onNode() {} }, abortable);
-  };
-  const result = await world.time.pass(run(), () => false);
-  const states = Object.fromEntries([...(result?.nodes ?? [])].map(([{ name }, { kind }]) => [name, kind]));
-  return { apps: result?.apps, states, requests, seconds: seconds() };
+  const plan = await planShutdown(listed, ports, abortable);
+  const { apps, nodes } = await shutdownCluster(plan, ports, { onApps() {}, onNode() {} }, abortable);
+  const states = Object.fromEntries([...nodes].map(([{ name }, { kind }]) => [name, kind]));
+  return { apps, states, requests, seconds: seconds() };
 }
+
+const shutDown = async (...args: Parameters<typeof startShutdown>) =>
+  (await args[0].time.pass(startShutdown(...args), () => false)) ?? expect.unreachable();
 
 describe("shutdownCluster()", () => {
   test("stops Longhorn's apps before their storage, and the workers before the control plane", async () => {
@@ -186,9 +195,7 @@ describe("shutdownCluster()", () => {
   });
 
   test("ignores a running operation, which can continue after the power returns", async () => {
-    const scene = await operateScene({
-      violations: ["write-without-lock", "write-before-gate", "control-planes-down", "quorum-lost", "went-undrained"],
-    });
+    const scene = await operateScene({ violations });
     const { world } = scene;
     await scene.operate("reboot all", { process: world.process("runner", { at: 8 }) });
     expect(world.lease).toBeDefined();
@@ -198,6 +205,25 @@ describe("shutdownCluster()", () => {
 
     for (const host of world.nodes) world.boot(host);
     await world.time.pass(world.time.sleep(600_000, abortable.signal), () => false);
+    expect((await scene.continue())?.progress.state).toBe("succeeded");
+  });
+
+  test.each([
+    { change: { talos: "v1.13.9" }, seconds: 222 },
+    { change: { talos: "v1.13.9" }, seconds: 346 },
+    { change: { machine: needsNoReboot }, seconds: 101 },
+  ])("doesn't blame $change, if the runner survives and the nodes are powered on one by one", async (options) => {
+    const scene = await operateScene({ ...syncing({}, options.change), violations });
+    const { world } = scene;
+    world.time.after(options.seconds * 1000, () => void startShutdown(world));
+    expect((await scene.operate("sync"))?.progress.reason?.message).toContain("no API server answers");
+
+    for (const host of world.nodes) {
+      world.boot(host);
+      await world.time.elapse(300_000);
+    }
+
+    expect((await scene.prepare("sync")).findings.map(({ code }) => code)).not.toContain("change_failed_before");
     expect((await scene.continue())?.progress.state).toBe("succeeded");
   });
 });

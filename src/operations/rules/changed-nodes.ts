@@ -4,10 +4,11 @@ import type { Node } from "../../desired/cluster/cluster.ts";
 import { findSymptoms } from "../../health/node-conditions.ts";
 import { isSettled } from "../../health/node-state.ts";
 import { isUnreachableSymptom, type Symptom } from "../../health/node-symptoms.ts";
+import type { ObservedNode } from "../../health/observation.ts";
 import { revertHint } from "../../health/repair.ts";
 import { isUnplannedBoot, isVerified, shortBootId, waitingCode } from "../state/operation-record.ts";
 import type { Decision, Wait } from "./rollout.ts";
-import { idleNodes, type RolloutNode, type RolloutScope } from "./rollout-scope.ts";
+import { idleNodes, isReachable, type RolloutNode, type RolloutScope } from "./rollout-scope.ts";
 import { findEndangered, graceSeconds } from "./unconfirmed-change.ts";
 import { findOverdue, waitOrPause } from "./wait-or-pause.ts";
 
@@ -95,14 +96,16 @@ const samePowerOutageSeconds = 60;
  *
  * For example, m01 reboots ten minutes after its upgrade. A user may have rebooted it, so m01 is only verified again.
  * If m01 reboots once more, or the upgraded m02 reboots later, the new Talos probably crashes. But if m01 and m02 boot
- * within a minute of each other, the two boots count as one power outage.
+ * within a minute of each other, the two boots count as one power outage. So do all boots after `shutdown-cluster`.
  */
 export function blameRestart(scope: RolloutScope, now: number): Decision | undefined {
   const { firstUnplannedBootAt } = scope.journal;
   if (firstUnplannedBootAt === undefined) return undefined;
 
   const isSeparateReboot = ({ observed: { reading } }: RolloutNode) =>
-    reading.kind === "read" && Math.abs(reading.facts.bootTime - firstUnplannedBootAt) > samePowerOutageSeconds;
+    reading.kind === "read" &&
+    Math.abs(reading.facts.bootTime - firstUnplannedBootAt) > samePowerOutageSeconds &&
+    !wasClusterOff(scope);
   const node = findRestarted(scope).find(
     (candidate) => candidate.entry.verified?.hasRestarted || isSeparateReboot(candidate),
   );
@@ -120,4 +123,18 @@ export function blameRestart(scope: RolloutScope, now: number): Decision | undef
   // The action `watch` marks a failure after verification, for which `canRevert` has its own rule.
   const failure = { code: "node_failed", message: describeLateFailure(name, text), hint, action: "watch" } as const;
   return { kind: "blame", nodes: [name], failure: { ...failure, symptoms: [{ kind: "crash", text }] } };
+}
+
+/** Checks whether every node has booted between the last run and this one. A user may power them on one by one. */
+function wasClusterOff(scope: RolloutScope): boolean {
+  const { journal, state } = scope;
+  const { startedAt = state.startedAt } = journal;
+  const hasBooted = ({ reading }: ObservedNode) => {
+    const bootedAt = reading.kind === "read" ? reading.facts.bootTime * 1000 : undefined;
+    return bootedAt === undefined || (startedAt < bootedAt && bootedAt < state.startedAt);
+  };
+  // A verified node may also have booted for its change.
+  const hasStayedUp = (node: RolloutNode) =>
+    isReachable(node) && !hasNewBoot(node) && !node.entry.verified?.hasRestarted;
+  return state.cluster.nodes.every(hasBooted) && !listVerified(scope).some(hasStayedUp);
 }

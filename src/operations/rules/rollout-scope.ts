@@ -20,7 +20,9 @@ export type RolloutJournal = Pick<
   | "nodesToRevert"
   | "replacedNodes"
   | "firstUnplannedBootAt"
->;
+> &
+  // The forecast of a plan has no start.
+  Partial<Pick<OperationRecord, "startedAt">>;
 
 /** One node of the journal. A `RolloutNode<PlannedTask>` is known to have a task. */
 export interface RolloutNode<Task = PlannedTask | undefined> {
