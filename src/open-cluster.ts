@@ -11,7 +11,7 @@ import type { TalosconfigRequest } from "./adapters/talos/writing/issue-taloscon
 import type { Cluster, Node } from "./desired/cluster/cluster.ts";
 import type { RepositoryFiles } from "./desired/cluster/repository-files.ts";
 import { openRenderContext } from "./desired/config/open-render-context.ts";
-import { identifyNodes } from "./desired/layouts/identify-nodes.ts";
+import { identifyNodes, isNode } from "./desired/layouts/identify-nodes.ts";
 import { refuseOpenQuestions } from "./desired/layouts/render-node.ts";
 import { layoutOf } from "./desired/layouts/table.ts";
 import type { SecretStore } from "./desired/secrets/secret-store.ts";
@@ -29,6 +29,7 @@ import type { PlanAccess } from "./plan/plan-changes.ts";
 import type { HistoryAccess } from "./report/inspect/read-history.ts";
 import { ignoreUserError, UserError } from "./shared/errors.ts";
 import { once } from "./shared/memoize.ts";
+import { callWithin } from "./shared/network/call-within.ts";
 import type { ImageFactory } from "./talos/schematic/image-factory.ts";
 
 export interface ClusterOptions extends SecretStoresOptions, SnapshotOptions {
@@ -65,7 +66,7 @@ export async function openCluster(
   const [factory, stores] = await Promise.all([openFactory(cluster), openStores(cluster, files, options)]);
   const identified = await identifyNodes(cluster, await openRenderContext(files, { signal: options.signal, factory }));
   // The plan reports nodes without a role or an address.
-  const nodes = identified.flatMap((node) => ("error" in node ? [] : [node]));
+  const nodes = identified.filter(isNode);
   // If no control plane node was identified, report why now. A failed Kubernetes call would hide the cause.
   const unidentified = identified.find((node) => "error" in node);
   if (unidentified && !nodes.some(({ role }) => role === "controlplane")) throw unidentified.error;
@@ -142,14 +143,9 @@ export async function openPlanAccess(
 const noResponse = "The Kubernetes API didn't respond in time";
 
 /** Reads from Kubernetes for a diff. @throws UserError `kubernetes_unreachable` after `diffLimitMs` */
-async function withDiffLimit<Value>(read: (abortable: Abortable) => Promise<Value>, { signal }: Abortable) {
-  const limit = AbortSignal.timeout(diffLimitMs);
-  try {
-    return await read({ signal: AbortSignal.any([signal, limit]) });
-  } catch (error) {
-    if (!limit.aborted) throw error;
-    throw new UserError(noResponse, { code: "kubernetes_unreachable" });
-  }
+function withDiffLimit<Value>(read: (abortable: Abortable) => Promise<Value>, { signal }: Abortable) {
+  const whenLate = () => new UserError(noResponse, { code: "kubernetes_unreachable" });
+  return callWithin(read, { ms: diffLimitMs, whenLate, signal });
 }
 
 /** Opens read-only access to the nodes, Kubernetes and the lock. The caller closes it. */

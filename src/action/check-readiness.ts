@@ -6,7 +6,7 @@ import { hasConfigs } from "../desired/cluster/require-configs.ts";
 import { reviewedEnvironment } from "../desired/cluster/reviewed-environment.ts";
 import { credentialsOf, hasBackups, storeCredentials } from "../desired/cluster/runner-needs.ts";
 import { openRenderContext } from "../desired/config/open-render-context.ts";
-import { identifyNodes } from "../desired/layouts/identify-nodes.ts";
+import { identifyNodes, isNode } from "../desired/layouts/identify-nodes.ts";
 import type { Abortable } from "../health/probes.ts";
 import type { ReadAccess } from "../operations/engine/planning/operation-spec.ts";
 import { type ClusterReadiness, hasPassed, type ReadinessCheck } from "../report/render-readiness.ts";
@@ -78,7 +78,7 @@ async function checkApis(cluster: Cluster, { sha }: DefaultBranch, { connector, 
   try {
     return await connector.withCluster(cluster, files, async ({ access, factory }) => {
       const context = await openRenderContext(files, { signal: repository.signal, factory });
-      const nodes = (await identifyNodes(cluster, context)).flatMap((node) => ("error" in node ? [] : [node]));
+      const nodes = (await identifyNodes(cluster, context)).filter(isNode);
       return [
         await attempt("Talos API", () => reachNodes(cluster, nodes, access, repository)),
         await attempt("Kubernetes API", () => reachApiServers(nodes, access, repository)),

@@ -1,12 +1,13 @@
 import type { Cluster } from "../desired/cluster/cluster.ts";
 import type { RepositoryFiles } from "../desired/cluster/repository-files.ts";
 import { clusterAt } from "../desired/layouts/discover-nodes.ts";
+import { isNode } from "../desired/layouts/identify-nodes.ts";
 import { extendDigest } from "../diff/digest-plan.ts";
 import type { Abortable } from "../health/probes.ts";
 import { openRevision } from "../plan/open-revision.ts";
 import { awaitSettled } from "./engine/await-settled.ts";
 import { changedSince, planChanged, withCurrentJobs } from "./engine/planning/compare-digests.ts";
-import { type ExecutablePlan, isNode } from "./engine/planning/executable-plan.ts";
+import type { ExecutablePlan } from "./engine/planning/executable-plan.ts";
 import type { ApprovedPlan, OperatePorts, OperationSpec, PreparePorts } from "./engine/planning/operation-spec.ts";
 import { prepareWithRetries } from "./engine/prepare.ts";
 import { recordedCommand } from "./recorded-command.ts";

@@ -16,6 +16,7 @@ import {
   resolveDesired,
 } from "../desired/layouts/desire-nodes.ts";
 import type { IdentifiedNode } from "../desired/layouts/identify-nodes.ts";
+import { isNode } from "../desired/layouts/identify-nodes.ts";
 import { markReferences } from "../desired/secrets/resolve-secrets.ts";
 import { type SecretStore, storesAt } from "../desired/secrets/secret-store.ts";
 import { compareNode, parseLiveConfig } from "../diff/compare-node.ts";
@@ -114,8 +115,6 @@ export async function compareWithLive(
     access.then(({ close }) => close()).catch(() => undefined);
   }
 }
-
-const isNode = (node: IdentifiedNode): node is Node => !("error" in node);
 
 function withNotes(diff: NodeDiff, notes: readonly Note[]): NodeDiff {
   const isCompared = diff.kind === "changed" || diff.kind === "unchanged";

@@ -12,10 +12,10 @@
  */
 
 import { syncsAll } from "../../chatops/command-table.ts";
-import type { Cluster, Node } from "../../desired/cluster/cluster.ts";
+import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { isBranchApproval } from "../../desired/cluster/is-branch-approval.ts";
 import { openRenderContext } from "../../desired/config/open-render-context.ts";
-import { identifyNodes } from "../../desired/layouts/identify-nodes.ts";
+import { identifyNodes, isNode } from "../../desired/layouts/identify-nodes.ts";
 import { openInspectAccess } from "../../open-cluster.ts";
 import { appliesDesiredState } from "../../operations/applies-desired-state.ts";
 import { formatPush, isApprovalFor, isOpen, readPushes } from "../../operations/on-merge/find-push.ts";
@@ -38,7 +38,7 @@ export async function readSyncState(cluster: Cluster, sha: string, job: Job): Pr
   const { connector, publisher, repository } = job;
   const { signal } = repository;
   const identified = await identifyNodes(cluster, await openRenderContext(repository.filesAt(sha), { signal }));
-  const nodes = identified.filter((node): node is Node => !("error" in node));
+  const nodes = identified.filter(isNode);
 
   const access = await openInspectAccess(cluster, nodes, connector.optionsFor(cluster));
   try {

@@ -1,7 +1,7 @@
-/** `shutdown-cluster`: powers off all nodes, with only the settings and the talosconfig. */
+/** `shutdown-cluster`: powers off all nodes, with only the checkout and the talosconfig. */
 
 import { realClock } from "../../adapters/clock/real-clock.ts";
-import { identifyNodes } from "../../desired/layouts/identify-nodes.ts";
+import { identifyNodes, isNode } from "../../desired/layouts/identify-nodes.ts";
 import { openShutdownAccess } from "../../open-cluster.ts";
 import { planShutdown, type ShutdownPlan } from "../../operations/shutdown-cluster/plan-shutdown.ts";
 import type { PowerState } from "../../operations/shutdown-cluster/power-off.ts";
@@ -20,8 +20,11 @@ export async function run(call: CommandCall): Promise<ExitCode> {
   requireConfirmFlag(call, cluster.name);
 
   const identified = await identifyNodes(cluster, await openContext(call, cluster, repository));
-  const nodes = identified.flatMap((node) => ("error" in node ? [] : node));
-  const { close, ...access } = await openShutdownAccess(cluster, nodes, clusterOptions(call, repository));
+  const { close, ...access } = await openShutdownAccess(
+    cluster,
+    identified.filter(isNode),
+    clusterOptions(call, repository),
+  );
   const ports = { ...access, clock: realClock };
   try {
     const plan = await planShutdown(identified, ports, call);
@@ -49,14 +52,17 @@ function requireConfirmFlag({ options }: CommandCall, cluster: string): void {
 }
 
 function formatPlan(cluster: string, { nodes, unidentified, appCount }: ShutdownPlan): string {
+  const isWorker = ({ node }: (typeof nodes)[number]) => Number(node.role === "worker");
   const lines = [
     `Shuts down all nodes of ${cluster}. They stay off until you power them on.`,
     appCount === undefined
       ? "Kubernetes can't be read, so apps stop together with their storage."
       : `First stops ${plural(appCount, "pod")} with volumes, regardless of disruption budgets.`,
-    ...nodes.map(
-      ({ node, problem }) => `  ${node.name} (${roleText(node.role)})${problem ? `: unreachable. ${problem}` : ""}`,
-    ),
+    ...nodes
+      .toSorted((a, b) => isWorker(b) - isWorker(a))
+      .map(
+        ({ node, problem }) => `  ${node.name} (${roleText(node.role)})${problem ? `: unreachable. ${problem}` : ""}`,
+      ),
     ...unidentified.map(({ name, error }) => `  ${name}: stays on. ${error.message}`),
   ];
   return `${lines.map(logText).join("\n")}\n`;

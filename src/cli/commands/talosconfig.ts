@@ -2,7 +2,7 @@ import { homedir } from "node:os";
 import { join, resolve } from "node:path";
 import { writeFileAtomically } from "../../adapters/workspace/write-file.ts";
 import type { Command } from "../../chatops/command.ts";
-import { identifyNodes } from "../../desired/layouts/identify-nodes.ts";
+import { identifyNodes, isNode } from "../../desired/layouts/identify-nodes.ts";
 import { issueTalosconfig } from "../../open-cluster.ts";
 import { systemErrorCode, UserError } from "../../shared/errors.ts";
 import type { CommandCall, ExitCode } from "../terminal/command.ts";
@@ -18,7 +18,7 @@ export async function run(call: CommandCall): Promise<ExitCode> {
   const repository = await openRepository(call);
   const cluster = await readCluster(call, repository, []);
   const identified = await identifyNodes(cluster, await openContext(call, cluster, repository));
-  const nodes = identified.flatMap((node) => ("error" in node ? [] : [node]));
+  const nodes = identified.filter(isNode);
 
   const { text, expiresAt } = await issueTalosconfig(
     cluster,

@@ -2,7 +2,7 @@
 
 import type { TalosConnection } from "../../adapters/talos/connect-talos.ts";
 import type { Cluster, Node } from "../../desired/cluster/cluster.ts";
-import { identifyNodes } from "../../desired/layouts/identify-nodes.ts";
+import { identifyNodes, isNode } from "../../desired/layouts/identify-nodes.ts";
 import { gateEndpoints } from "../../health/gates/gate-access.ts";
 import type { ObservedNode, TalosAccess } from "../../health/observation.ts";
 import { openTalos } from "../../open-cluster.ts";
@@ -34,7 +34,7 @@ export async function examineTalos(call: CommandCall, cluster: Cluster, reposito
 
 async function examineNodes(call: CommandCall, cluster: Cluster, repository: Repository, talos: TalosConnection) {
   const identified = await identifyNodes(cluster, await openContext(call, cluster, repository));
-  const nodes = identified.flatMap((node) => ("error" in node ? [] : [node]));
+  const nodes = identified.filter(isNode);
   const answers = await probeNodes(talos, nodes, call);
   const unsupported = noteUnsupportedNodes(answers).map(({ code, message, hint }) => warning(code, message, hint));
   return [...checkReachability(cluster, answers), ...unsupported, ...checkEndpoints(talos.nodes.access, answers)];

@@ -2,7 +2,7 @@ import { readAuthority, type TalosAuthority } from "../../adapters/talos/talosco
 import type { Cluster, Node } from "../../desired/cluster/cluster.ts";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
 import { desireNodes, resolveDesired } from "../../desired/layouts/desire-nodes.ts";
-import { identifyNodes } from "../../desired/layouts/identify-nodes.ts";
+import { identifyNodes, isNode } from "../../desired/layouts/identify-nodes.ts";
 import { openStores } from "../../open-cluster.ts";
 import { UserError } from "../../shared/errors.ts";
 import { revealTextAt } from "../../talos/tree/config-node.ts";
@@ -30,7 +30,7 @@ export async function findAuthority(
 ): Promise<FoundAuthority> {
   const context = await openContext(call, cluster, { ...local, files });
   const identified = await identifyNodes(cluster, context);
-  const controlPlane = identified.filter((node): node is Node => !("error" in node) && node.role === "controlplane");
+  const controlPlane = identified.filter(isNode).filter(({ role }) => role === "controlplane");
   if (controlPlane.length === 0) {
     throw new UserError(`Cannot find the Talos CA of ${cluster.name}: no control plane node found`, {
       code: "settings_invalid",

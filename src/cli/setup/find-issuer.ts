@@ -2,8 +2,8 @@
 
 import { parse } from "yaml";
 import type { TalosConnection } from "../../adapters/talos/connect-talos.ts";
-import type { Cluster, Node } from "../../desired/cluster/cluster.ts";
-import { identifyNodes } from "../../desired/layouts/identify-nodes.ts";
+import type { Cluster } from "../../desired/cluster/cluster.ts";
+import { identifyNodes, isNode } from "../../desired/layouts/identify-nodes.ts";
 import { openTalos } from "../../open-cluster.ts";
 import { UserError } from "../../shared/errors.ts";
 import { noteUnsupportedNodes, probeNodes } from "../doctor/examine-talos.ts";
@@ -39,7 +39,7 @@ export async function findIssuer(call: CommandCall, local: Repository, cluster: 
   };
 
   const identified = await identifyNodes(cluster, await openContext(call, cluster, local));
-  const nodes = identified.filter((node): node is Node => !("error" in node) && node.role === "controlplane");
+  const nodes = identified.filter(isNode).filter(({ role }) => role === "controlplane");
   const answers = await withTalos((talos) => probeNodes(talos, nodes, call));
   showNotes(noteUnsupportedNodes(answers), call.output);
 

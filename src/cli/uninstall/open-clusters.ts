@@ -2,7 +2,7 @@
 
 import { realClock } from "../../adapters/clock/real-clock.ts";
 import type { Cluster, Node } from "../../desired/cluster/cluster.ts";
-import { identifyNodes } from "../../desired/layouts/identify-nodes.ts";
+import { identifyNodes, isNode } from "../../desired/layouts/identify-nodes.ts";
 import type { KubernetesNode, NodeReading } from "../../health/observation.ts";
 import { openUninstallAccess } from "../../open-cluster.ts";
 import { watchLock } from "../../operations/engine/watch-lock.ts";
@@ -89,7 +89,7 @@ async function openOne(call: CommandCall, state: UninstallState, configured: Clu
   const cluster = withContextOption(configured, call);
   const repository = { root: state.local.root, files: state.clusterFiles };
   const identified = await identifyNodes(cluster, await openContext(call, cluster, repository));
-  const nodes = identified.filter((node): node is Node => !("error" in node));
+  const nodes = identified.filter(isNode);
   const unidentified = identified.filter((node) => "error" in node).map(({ name }) => name);
 
   const access = await openUninstallAccess(cluster, nodes, clusterOptions(call, repository));

@@ -22,6 +22,11 @@ import { layoutOf } from "./table.ts";
 /** A node with its role and address, or the error that prevented determining them. */
 export type IdentifiedNode = Node | { readonly name: string; readonly error: UserError };
 
+/** Checks that a node was identified without an error. */
+export function isNode(node: IdentifiedNode): node is Node {
+  return !("error" in node);
+}
+
 /** How many nodes are identified at once. Files may come from the GitHub API, which has rate limits. */
 const concurrency = 16;
 

@@ -2,8 +2,9 @@
 
 import pMap from "p-map";
 import type { Node } from "../../desired/cluster/cluster.ts";
-import type { IdentifiedNode } from "../../desired/layouts/identify-nodes.ts";
-import type { KubernetesFacts, KubernetesNode } from "../../health/observation.ts";
+import { type IdentifiedNode, isNode } from "../../desired/layouts/identify-nodes.ts";
+import { findKubernetesNode } from "../../health/kubernetes-objects.ts";
+import type { KubernetesReading, NodeReading, ObservedNode } from "../../health/observation.ts";
 import type { Abortable, NodeProbe } from "../../health/probes.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { ShutdownPorts } from "./shutdown-ports.ts";
@@ -11,7 +12,7 @@ import { listApps } from "./stop-apps.ts";
 import { tryBriefly } from "./try-briefly.ts";
 
 export interface ShutdownPlan {
-  /** Workers first. Includes the nodes that only Kubernetes lists. `problem` says why a node can't be read. */
+  /** Includes the nodes that only Kubernetes lists. `problem` says why a node can't be read. */
   readonly nodes: readonly { readonly node: Node; readonly problem?: string }[];
   /** The nodes that can't be shut down, because their address or role is unknown. */
   readonly unidentified: readonly { readonly name: string; readonly error: UserError }[];
@@ -31,29 +32,30 @@ export async function planShutdown(
 ): Promise<ShutdownPlan> {
   requireRole(ports.nodes);
 
-  const observe = async (node: Node) => {
+  const observe = async (node: Node): Promise<ObservedNode> => {
     const reading = await tryBriefly((limit) => ports.nodes.observe(node, limit), abortable);
-    const facts = reading?.kind === "read" ? reading.facts : undefined;
-    const problem = reading?.kind === "problem" ? reading.problem.message : "It doesn't answer";
-    return { node, problem: facts ? undefined : problem, kubernetesName: facts?.kubernetesName ?? node.name };
+    return { node, reading: reading ?? silence };
   };
-
-  const known = identified.flatMap((node) => ("error" in node ? [] : node));
-  const [listed, reading] = await Promise.all([
-    pMap(known, observe),
+  const [listed, kubernetes = silence] = await Promise.all([
+    pMap(identified.filter(isNode), observe),
     tryBriefly((limit) => ports.kubernetes.observe(limit), abortable),
   ]);
-  const kubernetes = reading?.kind === "read" ? reading.facts : undefined;
-  const current = listed.filter((entry) => entry.problem === undefined || !hasMoved(entry.node, kubernetes));
-  const nodes = [...current, ...(await pMap(findUnlisted(kubernetes, current), observe))];
+  const current = listed.filter((observed) => !hasMoved(observed, kubernetes));
+  const nodes = [...current, ...(await pMap(findUnlisted(current, kubernetes), observe))];
 
-  const isWorker = ({ node }: { readonly node: Node }) => Number(node.role === "worker");
   const hasAddress = (name: string) => nodes.some(({ node }) => node.name === name);
   return {
-    nodes: nodes.toSorted((a, b) => isWorker(b) - isWorker(a)),
-    unidentified: identified.flatMap((node) => ("error" in node && !hasAddress(node.name) ? node : [])),
-    appCount: kubernetes && listApps(kubernetes).length,
+    nodes: nodes.map(({ node, reading }) => ({ node, problem: describeProblem(reading) })),
+    unidentified: identified.flatMap((node) => (isNode(node) || hasAddress(node.name) ? [] : node)),
+    appCount: kubernetes.kind === "read" ? listApps(kubernetes.facts).length : undefined,
   };
+}
+
+const silence = { kind: "problem", problem: { kind: "timeout", message: "It doesn't answer" } } as const;
+
+function describeProblem(reading: NodeReading): string | undefined {
+  if (reading.kind === "read") return undefined;
+  return reading.kind === "problem" ? reading.problem.message : "It is in maintenance mode";
 }
 
 function requireRole({ access: { roles } }: NodeProbe): void {
@@ -64,24 +66,21 @@ function requireRole({ access: { roles } }: NodeProbe): void {
   });
 }
 
-/** Checks whether Kubernetes has a ready node of this name, but with other addresses. */
-function hasMoved({ name, address }: Node, kubernetes: KubernetesFacts | undefined): boolean {
+/** Checks whether a node that doesn't answer is ready in Kubernetes, at another address. */
+function hasMoved(observed: ObservedNode, kubernetes: KubernetesReading): boolean {
+  const registered = findKubernetesNode(observed, kubernetes);
   return (
-    kubernetes?.nodes.some((node) => node.ready && node.name === name && !node.addresses.includes(address)) ?? false
+    observed.reading.kind !== "read" &&
+    registered?.ready === true &&
+    !registered.addresses.includes(observed.node.address)
   );
 }
 
 /** Finds the nodes that belong to the cluster but aren't in the settings, as in an outdated checkout. */
-function findUnlisted(
-  kubernetes: KubernetesFacts | undefined,
-  listed: readonly { readonly node: Node; readonly kubernetesName: string }[],
-): readonly Node[] {
-  const names = new Set(listed.map(({ kubernetesName }) => kubernetesName));
-  const addresses = new Set(listed.map(({ node }) => node.address));
-  const isListed = (node: KubernetesNode) => names.has(node.name) || node.addresses.some((one) => addresses.has(one));
-
-  return (kubernetes?.nodes ?? [])
-    .filter((node) => !isListed(node))
+function findUnlisted(listed: readonly ObservedNode[], kubernetes: KubernetesReading): readonly Node[] {
+  const known = new Set(listed.map((observed) => findKubernetesNode(observed, kubernetes)));
+  return (kubernetes.kind === "read" ? kubernetes.facts.nodes : [])
+    .filter((node) => !known.has(node))
     .map(({ name, controlPlane, addresses: [address = name] }) => ({
       name,
       role: controlPlane ? "controlplane" : "worker",

@@ -1,21 +1,17 @@
 import type { Abortable } from "../../health/probes.ts";
 import { ignoreUserError, UserError } from "../../shared/errors.ts";
+import { callWithin } from "../../shared/network/call-within.ts";
 
 /** The longest that a shutdown waits for one answer. */
 const answerMs = 10_000;
 
 /** Makes a call with a short time limit. @throws UserError for any failure */
 export async function callBriefly<T>(call: (limit: Abortable) => Promise<T>, { signal }: Abortable): Promise<T> {
-  const limited = AbortSignal.any([signal, AbortSignal.timeout(answerMs)]);
-  limited.throwIfAborted();
-  const overdue = Promise.withResolvers<never>();
-  limited.onabort = overdue.reject;
-
+  const whenLate = () => new UserError("It didn't answer in time", { code: "timeout" });
   try {
-    return await Promise.race([call({ signal: limited }), overdue.promise]);
+    return await callWithin(call, { ms: answerMs, whenLate, signal });
   } catch (error) {
     signal.throwIfAborted();
-    if (limited.aborted) throw new UserError("It didn't answer in time", { code: "timeout" });
     // Even a bug in one call must not leave the other nodes on. Its message may contain a secret.
     throw error instanceof UserError ? error : new UserError("The call failed", { code: "unreachable", cause: error });
   }

@@ -7,7 +7,7 @@ import { findOptionalWorkers } from "../../desired/cluster/optional-workers.ts";
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
 import { openRenderContext } from "../../desired/config/open-render-context.ts";
 import { type DesiredResult, desireStates } from "../../desired/layouts/desire-nodes.ts";
-import { type IdentifiedNode, identifyNodes } from "../../desired/layouts/identify-nodes.ts";
+import { type IdentifiedNode, identifyNodes, isNode } from "../../desired/layouts/identify-nodes.ts";
 import type { LiveNodes } from "../../diff/live-nodes.ts";
 import type { Redactor } from "../../diff/redaction/create-redactor.ts";
 import type { Safe } from "../../diff/redaction/redact-data.ts";
@@ -85,7 +85,7 @@ export async function inspectCluster(
   const context = await openRenderContext(files, { signal, factory });
   const identified = await identifyNodes(cluster, context);
   const chosen = new Set(selectNodes(cluster.name, identified, selectors).map(({ name }) => name));
-  const nodes = identified.filter((node): node is Node => !("error" in node));
+  const nodes = identified.filter(isNode);
 
   const access = await openAccess(nodes);
   try {

@@ -1,7 +1,7 @@
 import { selectNodes } from "../../chatops/select-nodes.ts";
 import type { Node } from "../../desired/cluster/cluster.ts";
 import { openRenderContext } from "../../desired/config/open-render-context.ts";
-import { identifyNodes } from "../../desired/layouts/identify-nodes.ts";
+import { identifyNodes, isNode } from "../../desired/layouts/identify-nodes.ts";
 import type { Safe } from "../../diff/redaction/redact-data.ts";
 import type { Abortable } from "../../health/probes.ts";
 import type { AuditTrail } from "../../operations/ports/audit-trail.ts";
@@ -31,7 +31,7 @@ export async function readHistory(
   const selected = selectors.length === 0 ? undefined : selectNodes(cluster.name, identified, selectors);
   const chosen = selected && new Set(selected.map(({ name }) => name));
 
-  const access = await openAccess(identified.filter((node): node is Node => !("error" in node)));
+  const access = await openAccess(identified.filter(isNode));
   try {
     // An operation ends its entry after it has released the lock, so the lock is read first.
     const lock = await access.lock.read({ signal }).catch(ignoreNewerFormat);

@@ -2,6 +2,7 @@
 
 import type { DesiredState } from "../../../desired/config/desired-node.ts";
 import { builtOf, desireStates, resolveDesired } from "../../../desired/layouts/desire-nodes.ts";
+import { isNode } from "../../../desired/layouts/identify-nodes.ts";
 import { storesAt } from "../../../desired/secrets/secret-store.ts";
 import { type ComparedField, compareFields, type NodeFields, unset } from "../../../diff/compare-fields.ts";
 import { desiredKubernetesVersion } from "../../../diff/desired-kubernetes-version.ts";
@@ -11,7 +12,6 @@ import type { KeyedHash } from "../../../diff/keyed-hash.ts";
 import { desireForRunning, followsRunningVersion } from "../../../plan/desire-for-running.ts";
 import { openBase } from "../../../plan/open-revision.ts";
 import { ignoreUserError } from "../../../shared/errors.ts";
-import { isNode } from "./executable-plan.ts";
 import type { OperationSpec, PreparePorts, Source } from "./operation-spec.ts";
 
 /** How a change relates to the pull request. */

@@ -3,7 +3,6 @@
 import type { OperationCommand } from "../../../chatops/command.ts";
 import type { Node } from "../../../desired/cluster/cluster.ts";
 import type { KubernetesJob } from "../../../desired/config/parse-job.ts";
-import type { IdentifiedNode } from "../../../desired/layouts/identify-nodes.ts";
 import type { ChangedValues } from "../../../diff/changed-values.ts";
 import type { Absence } from "../../../health/absent-workers.ts";
 import { errorsFirst, type GateFinding } from "../../../health/gate.ts";
@@ -86,11 +85,6 @@ export interface PlanInputs {
   readonly place: RunnerNode;
   readonly lock: LockReading;
   readonly absenceInputs: AbsenceInputs;
-}
-
-/** Checks that a node was identified without an error. */
-export function isNode(node: IdentifiedNode): node is Node {
-  return !("error" in node);
 }
 
 /** Collects what the gates need to know: the operation's traits, the work on each node, and the consents. */
