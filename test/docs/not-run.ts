@@ -29,7 +29,8 @@ export const notRun: readonly (readonly [lines: RegExp, reason: string])[] = [
   [/^(GITHUB_TOKEN=\S+ )?npm run test:github\b/, "it needs real GitHub; test/journeys/test-github.test.ts runs it"],
   [/^age(-keygen)? /, "npm ci doesn't install age"],
   [/^talosctl (edit|reboot) /, "they need talosctl, and move a real node to another address"],
-  [/^talosctl .* get disks$/, "it needs talosctl"],
+  [/^talosctl .* (get disks$|rotate-ca |kubeconfig )/, "they need talosctl and real nodes"],
+  [/^(umask|openssl) /, "they don't involve talos-chatops"],
   [/ rescued\b/, "they need talosctl and the files of a real etcd"],
   [/^\/talos approve$/, "it is a command's name in a sentence"],
 ];

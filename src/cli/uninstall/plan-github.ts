@@ -49,7 +49,7 @@ export async function planGitHub(call: CommandCall, state: UninstallState): Prom
 const certificate = {
   title: "The admin certificate from TALOSCONFIG stays valid, because Talos can't revoke it",
   manual:
-    "If setup issued it, it expires after one year. If anyone may have a copy, replace the CA with talosctl rotate-ca.",
+    "If setup issued it, it expires after one year. If anyone may have a copy, rotate the CA. See docs/guides/rotate-keys.md.",
 };
 
 /**
