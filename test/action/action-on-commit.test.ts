@@ -1,11 +1,13 @@
 import { describe, expect, it } from "vitest";
-import { dispatchEvent, pushEvent, scheduleEvent } from "../../simulators/github/event-payloads.ts";
+import { dispatchEvent, pullRequestEvent, pushEvent, scheduleEvent } from "../../simulators/github/event-payloads.ts";
 import {
   type ActionScene,
+  addLabel,
   drifted,
   everything,
   expectNoSecrets,
   node,
+  openPull,
   settings,
   startActionScene,
 } from "../support/action-scene.ts";
@@ -178,6 +180,23 @@ describe.concurrent("action on schedule", () => {
     expect(plan.nodes).toMatchObject(Array(3).fill({ changeCount: 0, notes: [{ code: "config_not_in_effect" }] }));
     expect(run.summary).toContain("KernelParamSpecController");
     expectNoSecrets(scene, run);
+  });
+
+  it("doesn't offer a sync that would take away the nodes' key, and links to the guide instead", async () => {
+    const scene = await startActionScene();
+    const rotate = (text: string) => text.replace(/(?<=secretboxEncryptionSecret: ).*/, btoa("n".repeat(32)));
+    for (const one of scene.cluster.nodes) one.setConfig(rotate(Buffer.from(one.config ?? []).toString()));
+    const environment = { GITHUB_ACTION_REPOSITORY: "tools/talos-chatops", GITHUB_ACTION_REF: "v1" };
+
+    await scene.run(scheduleEvent(scene.from), { environment });
+    const pull = openPull(scene, { change: addLabel });
+    await scene.run(pullRequestEvent(scene.from, { issue: pull, action: "opened" }), { environment });
+    const command = await scene.run(dispatchEvent(scene.from), { environment, inputs: { command: "sync" } });
+
+    const texts = [problemsOf(scene)[0]?.body, pull.comments[0]?.body, command.summary];
+    expect(texts).toEqual(Array(3).fill(expect.stringContaining("/blob/v1/docs/guides/rotate-keys.md)")));
+    expect(texts.join()).not.toMatch(/--allow|\/talos sync(?![^`]* --dry-run`|` on)/);
+    expect(scene.cluster.writes()).toEqual([]);
   });
 
   it("reports a silent node once, and no drift", async () => {
