@@ -39,7 +39,7 @@ test("three real members that are out of space shrink, keep their data, and acce
   expect(defragmented(cluster)).toEqual([...names.filter((name) => name !== before.leader), before.leader]);
   expect(Math.min(...before.sizes)).toBeGreaterThan(10 * mebibyte);
   expect(Math.max(...(await readSizes()))).toBeLessThan(mebibyte);
-  expect(sizesOf(progress)).toEqual(Array(3).fill(expect.stringMatching(/^[12]\d\.\d MiB → 0\.\d MiB$/)));
+  expect(sizesOf(progress)).toEqual(Array(3).fill(expect.stringMatching(/^[12]\d\.\d MiB → \d+\.\d KiB$/)));
   expect(before.data[0]).toHaveLength(21);
   expect(await readAll()).toEqual(before.data);
   await put("after", 1000);
