@@ -1,3 +1,4 @@
+import { allowedRoles } from "./allowed-roles.ts";
 import {
   int,
   kept,
@@ -236,17 +237,7 @@ export const kubernetesFields = {
   KubeTalosAPIAccessConfig: since(
     "1.14",
     object({
-      allowedRoles: list(
-        oneOf(
-          "os:admin",
-          "os:operator",
-          "os:reader",
-          "os:etcd:backup",
-          "os:image:verifier",
-          "os:meta:writer",
-          "os:impersonator",
-        ),
-      ),
+      allowedRoles,
       allowedKubernetesNamespaces: list("string"),
     }),
   ),

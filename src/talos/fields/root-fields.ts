@@ -3,6 +3,7 @@
  * `pointer` and `kept` (no `omitempty`) mirror Talos' Go structs, `shown` sets how a value is redacted, and `immediate`
  * marks what can change without a reboot.
  */
+import { allowedRoles } from "./allowed-roles.ts";
 import {
   immediate,
   kept,
@@ -286,17 +287,7 @@ const encryption = object({
 
 const kubernetesTalosAPIAccess = object({
   enabled: pointer("bool"),
-  allowedRoles: list(
-    oneOf(
-      "os:admin",
-      "os:operator",
-      "os:reader",
-      "os:etcd:backup",
-      "os:image:verifier",
-      "os:meta:writer",
-      "os:impersonator",
-    ),
-  ),
+  allowedRoles,
   allowedKubernetesNamespaces: list("string"),
 });
 
