@@ -9,6 +9,9 @@ import { valuesAt, type WatchedValue } from "./watched-value.ts";
  * That is a CA that was created before the node's, in a config that doesn't know the node's CA. A config that lists the
  * node's CA as accepted is a step of a rotation through Git, or the revert of such a step.
  *
+ * A worker's document has no issuing CA, and lists the cluster's CA as accepted instead.
+ * See `K8sSetCA` in Talos v1.14.9, pkg/machinery/config/generate/rotatepatcher/kubernetes.go.
+ *
  * @param section `machine` or `cluster`
  * @param kind the document that can have the CA instead
  */
@@ -16,14 +19,18 @@ export function findOlderAuthority(section: string, kind?: string): ConfigRule["
   const read = (config: MachineConfig, inRoot: string, inDocument: string) =>
     valuesAt(config, `${section}.${inRoot}`, ...(kind === undefined ? [] : [`${kind}:${inDocument}`]));
   const readIssuing = (config: MachineConfig) => read(config, "ca.crt", "issuingCA.cert");
+  const readAccepted = (config: MachineConfig) => read(config, "acceptedCAs.*.crt", "acceptedCAs.*");
+  const readOwn = (config: MachineConfig) => {
+    const issuing = readIssuing(config);
+    return issuing.length > 0 ? issuing : readAccepted(config);
+  };
 
   return ({ live, desired }) => {
-    const [current] = readIssuing(live);
-    const issuing = readIssuing(desired);
-    const known = [...issuing, ...read(desired, "acceptedCAs.*.crt", "acceptedCAs.*")];
-    if (current === undefined || known.some(({ text }) => text === current.text)) return [];
+    const current = readOwn(live);
+    const known = new Set([...readIssuing(desired), ...readAccepted(desired)].map(({ text }) => text));
+    if (current.some(({ text }) => known.has(text))) return [];
 
-    return issuing.filter((candidate) => createdAt(candidate) < createdAt(current));
+    return readOwn(desired).filter((candidate) => current.some((one) => createdAt(candidate) < createdAt(one)));
   };
 }
 

@@ -64,16 +64,30 @@ describe("a repository with the CA from before a rotation", () => {
     expect(await judge({ config, desired: inDocument })).toEqual(["key_in_use"]);
   });
 
+  test("is recognized on a worker, whose document only lists accepted CAs", async () => {
+    const accepting = (...acceptedCAs: string[]) =>
+      document("KubeAPIServerCAConfig", { acceptedCAs }).replace(machine, "  type: worker\n");
+    const onWorker = (config: string, desired: string) => judge({ config, desired }, "apply w1");
+
+    expect(await onWorker(accepting(newPem), accepting(oldPem))).toEqual(["key_in_use"]);
+    expect(await onWorker(accepting(oldPem), accepting(newPem))).toEqual(["keys"]);
+    expect(await onWorker(accepting(oldPem, newPem), accepting(oldPem))).toEqual(["keys"]);
+  });
+
   test("can still upgrade a node", async () => {
     const scene = await operateScene(rotated);
     expect((await scene.operate("upgrade w1 --version v1.13.9"))?.progress.state).toBe("succeeded");
   });
 
-  test("doesn't install a new machine", async () => {
+  test.each([
+    { line: "replace w1 --confirm w1", lost: ["w1"] },
+    { line: "restore latest --confirm main", lost: ["m2", "m3"] },
+    { line: "bootstrap", lost: ["w1"] },
+  ])("doesn't install a new machine with `$line`", async ({ line, lost }) => {
     const desired = installConfig.replace("Y2VydGlmaWNhdGU=", oldCa);
-    const scene = await clusterToRecover({ config: versionedConfig(talosCa(newCa)), desired, lost: ["w1"] });
+    const scene = await clusterToRecover({ config: versionedConfig(talosCa(newCa)), desired, lost });
 
-    const { findings } = await scene.prepare("replace w1 --confirm w1");
+    const { findings } = await scene.prepare(line);
 
     expect(errorsOf(findings).map(({ code }) => code)).toEqual(["key_in_use"]);
   });

@@ -30,6 +30,7 @@ import type { ReadAccess } from "../planning/operation-spec.ts";
 import { gateBootedVersion } from "./gate-booted-version.ts";
 import { describeInstall, gateDisks } from "./gate-disks.ts";
 import { gateHostnames } from "./gate-hostnames.ts";
+import { gateReplacedKeys } from "./gate-replaced-keys.ts";
 import { matchInstallDisks } from "./match-install-disks.ts";
 
 export interface InstallPlan {
@@ -97,6 +98,7 @@ export async function planInstalls(observed: readonly ObservedNode[], source: In
       ...gateFingerprints(installs),
       ...configs.flatMap(gateFirstConfig),
       ...configs.flatMap((one) => gateTrustdOfNew(one, source.observation, versions)),
+      ...(await gateReplacedKeys(configs, source)),
     ],
     missing: inspected.flatMap((candidate) => gateMissing(candidate, candidate.found)),
     pending: Object.assign({}, ...plans.map(({ pending }) => pending)),
