@@ -364,3 +364,17 @@ test("compareRevisions() warns of a danger at its line, without its value", () =
     notes: [{ severity: "warning", message: "A join token changes (machine.token)", location: { line: 2 } }],
   });
 });
+
+test.each([
+  { from: "op://home/talos/NEW", to: "op://home/talos/KEY", name: "key2", says: "Secrets changes" },
+  { from: "YQ==", to: "op://home/talos/KEY", name: "key2", says: "Secrets changes" },
+  { from: "op://home/talos/KEY", to: "op://home/talos/KEY", name: "key1", says: "lacks the key" },
+  { from: "YQ==", to: "Yg==", name: "key2", says: "lacks the key" },
+])("compareRevisions() says `$says` if the Secrets key $from becomes $name with $to", ({ from, to, name, says }) => {
+  const base = { node, config: parse(root("cluster.secretboxEncryptionSecret", `"${from}"`)), notes: [] };
+  const head = { ...base, config: parse(secretbox(name).replace("secret: a", `secret: "${to}"`)) };
+
+  expect(compareRevisions(head, base)).toMatchObject({
+    notes: expect.arrayContaining([expect.objectContaining({ message: expect.stringContaining(says) })]),
+  });
+});

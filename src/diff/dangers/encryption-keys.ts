@@ -1,5 +1,6 @@
 /** Reads the keys that encrypt Kubernetes' data in etcd. The first key of a list writes, and all of them read. */
 
+import { isReference } from "../../talos/references/find-references.ts";
 import type { MachineConfig } from "../../talos/tree/machine-config.ts";
 import { type ConfigPair, compareValues } from "./config-rule.ts";
 import { type FoundValue, textBelow, valuesAt, valuesBelow, type WatchedValue } from "./watched-value.ts";
@@ -29,7 +30,19 @@ export function findLostWriteKeys({ live, desired }: ConfigPair): readonly Watch
     liveLists.flatMap(({ keys }) => keys),
     desiredKeys,
   );
-  return onlyLive.filter((key) => writeKeys.includes(key)).map((key) => ({ ...key, origin: onlyDesired[0]?.origin }));
+  return onlyLive
+    .filter((key) => writeKeys.includes(key) && !desiredKeys.some((other) => mayResolveToSameKey(key, other)))
+    .map((key) => ({ ...key, origin: onlyDesired[0]?.origin }));
+}
+
+/** An offline diff doesn't resolve references, so it can't tell whether two keys with the same name differ. */
+function mayResolveToSameKey(one: WatchedValue, other: WatchedValue): boolean {
+  const split = ({ text }: WatchedValue) => {
+    const [provider, name, ...secret] = text.split(" ");
+    return { label: `${provider} ${name}`, isUnresolved: isReference(secret.join(" ")) };
+  };
+  const [first, second] = [split(one), split(other)];
+  return first.label === second.label && (first.isUnresolved || second.isUnresolved);
 }
 
 /**
