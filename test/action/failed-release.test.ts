@@ -3,14 +3,17 @@
 import { describe, expect, it } from "vitest";
 import { describePlan } from "../../src/action/plan-phase/describe-plan.ts";
 import { compareStates } from "../../src/operations/on-merge/compare-states.ts";
-import type { OperationPlan } from "../../src/operations/operate.ts";
+import { type OperationPlan, prepareOperation } from "../../src/operations/operate.ts";
+import { recordedCommand } from "../../src/operations/recorded-command.ts";
 import { describeFailedChanges } from "../../src/operations/rules/describe-failed-changes.ts";
 import { renderDrift } from "../../src/report/notice/describe-drift.ts";
 import { buildPlanView } from "../../src/report/operation/operation-plan.ts";
 import { renderTerminalOperation } from "../../src/report/operation/render-terminal.ts";
 import { renderComment } from "../../src/report/plan/render-comment.ts";
+import { UserError } from "../../src/shared/errors.ts";
 import { startAction } from "../fuzz/outages/start-action.ts";
 import { planSync } from "../fuzz/outages/subjects.ts";
+
 import { type MergeScene, mergeScene } from "../support/world/merge-scene.ts";
 
 const release = { talos: "v1.13.9" };
@@ -75,6 +78,19 @@ describe("the plan after a failure", () => {
 
     scene.push({ talos: "v1.13.8" });
     expect(await hintsOf("sync")).toEqual([]);
+  });
+
+  it("isn't offered on GitHub if the record of failures can't be read", async () => {
+    const scene = await failOn(({ world }) => breakRelease(world));
+    const context = scene.contextOf(scene.process());
+    const { access } = context.ports;
+    const readMerges = () => Promise.reject(new UserError("The API didn't answer", { code: "unreachable" }));
+    const ports = { ...context.ports, access: { ...access, lock: { read: access.lock.read, readMerges } } };
+    const request = { command: recordedCommand({ command: "sync" }), commandText: "sync", requester: "alice" };
+    const files = context.history.filesAt(scene.head);
+    const spec = { ...request, cluster: scene.cluster, files, readPullRequest: async () => undefined };
+
+    await expect(prepareOperation(spec, ports, context)).rejects.toMatchObject({ code: "unreachable" });
   });
 
   it("has no text from a node in a drift report that anyone can read", async () => {

@@ -8,7 +8,6 @@ import { type ComparedField, compareFields, isChange, isOfSystem, isSchematic } 
 import { sha256 } from "../../../diff/digest-plan.ts";
 import { type KeyedHash, openKeyedHash } from "../../../diff/keyed-hash.ts";
 import type { GateFinding } from "../../../health/gate.ts";
-import { ignoreUserError } from "../../../shared/errors.ts";
 import { findDeliveries } from "../../rules/interrupted-change.ts";
 import {
   type Conflict,
@@ -49,7 +48,7 @@ interface Change {
  * Adds the findings `change_failed_before`, `changed_by_hand` and `unexpected_change`, and the manual changes for the
  * journal.
  *
- * @throws UserError if the lock could be read, but the `LastApplied` record couldn't, unless the plan is for GitHub
+ * @throws UserError if the lock could be read, but the `LastApplied` record couldn't
  */
 export async function withChangeGates(
   draft: ExecutablePlan,
@@ -100,9 +99,7 @@ async function readRecord(
 ): Promise<Recorded | undefined> {
   if (!intent.traits.setsParts || prepared.nodes.every(({ unchanged }) => unchanged)) return undefined;
 
-  const reading = lock.kind === "unreadable" ? undefined : ports.access.lock.readMerges({ signal });
-  // A plan on GitHub can do without the record, because it compares the nodes with its pull request's base instead.
-  const stored = (await (spec.readPullRequest ? reading?.catch(ignoreUserError) : reading))?.applied;
+  const stored = lock.kind === "unreadable" ? undefined : (await ports.access.lock.readMerges({ signal })).applied;
   // A resumed operation can detect a manual revert without a record, from its journal and `withUnrecorded`.
   if (!stored && !spec.previous && !spec.readPullRequest) return undefined;
   // A version from the command can only be compared with the failures.
