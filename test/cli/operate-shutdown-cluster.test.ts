@@ -1,8 +1,8 @@
-import { resolve } from "node:path";
+import { join, resolve } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { startExampleCluster } from "../../playground/example-cluster.ts";
 import { forwardingVariables, timeLapseVariables } from "../../simulators/process/spawn-node.ts";
-import { exampleRepository } from "../support/example-repository.ts";
+import { editFile, exampleRepository } from "../support/example-repository.ts";
 import { runCli } from "../support/run-cli.ts";
 import { saveTalosconfig } from "../support/save-talosconfig.ts";
 
@@ -43,7 +43,11 @@ test("shutdown-cluster powers all nodes off, and they come back without a comman
   });
   expect(cluster.writes()).toEqual([]);
 
-  const { code, stdout, stderr } = await run("shutdown-cluster --yes --confirm main --json");
+  // Another cluster's node list is missing.
+  const settings = join(root, ".github/talos-chatops.yaml");
+  await editFile(settings, (text) => `${text}  lab:\n    config: { topf: lab/topf.yaml }\n`);
+
+  const { code, stdout, stderr } = await run("shutdown-cluster --cluster main --yes --confirm main --json");
   expect(JSON.parse(stdout), stderr).toMatchObject({ off: true, apps: "stopped" });
   expect(code).toBe(0);
   expect(new Set(cluster.nodes.map(({ machine }) => machine.power))).toEqual(new Set(["off"]));
@@ -51,5 +55,5 @@ test("shutdown-cluster powers all nodes off, and they come back without a comman
 
   for (const node of cluster.nodes) node.powerOn();
   await expect.poll(wiki).toMatchObject({ status: { phase: "Running" } });
-  await expect.poll(async () => (await run("health")).code, { interval: 3000 }).toBe(0);
+  await expect.poll(async () => (await run("health --cluster main")).code, { interval: 3000 }).toBe(0);
 });

@@ -27,7 +27,8 @@ export async function openRepository(call: CommandCall): Promise<Repository> {
 
 /** Reads the settings file that `--config` selects. */
 export function readLocalSettings(call: CommandCall, { root, files }: Repository): Promise<Settings> {
-  return readSettings(files, { path: settingsPath(call, root), signal: call.signal });
+  const usedCluster = call.options.text("cluster");
+  return readSettings(files, { path: settingsPath(call, root), usedCluster, signal: call.signal });
 }
 
 /** Selects the cluster that `--cluster` or the arguments name. Default: all clusters. */

@@ -1,6 +1,6 @@
 /** Reads the settings file, applies defaults, and discovers nodes that it doesn't list. */
 
-import { UserError } from "../../shared/errors.ts";
+import { ignoreUserError, UserError } from "../../shared/errors.ts";
 import { movedFileHint } from "../../shared/init-hints.ts";
 import {
   type Cluster,
@@ -29,6 +29,8 @@ export interface ReadSettingsOptions {
   readonly path?: string;
   /** The revision in which to discover nodes (default: `files`). It may be untrusted. */
   readonly nodesFrom?: RepositoryFiles;
+  /** The only cluster that the caller uses. Another cluster has no nodes if they can't be discovered. */
+  readonly usedCluster?: string;
   readonly signal?: AbortSignal;
 }
 
@@ -79,9 +81,13 @@ async function completeCluster(
     throw settingsError(source, { path: ["clusters", name, "permissions", index], message, hint });
   }
 
-  const { nodesFrom = trustedFiles } = options;
+  const { nodesFrom = trustedFiles, usedCluster = name } = options;
+  const discover = async () => {
+    const found = findNodes(source, name, config, nodesFrom, options);
+    return name === usedCluster ? found : ((await found.catch(ignoreUserError)) ?? []);
+  };
   const findsNodes = raw.nodes === undefined;
-  const nodes = raw.nodes ? listNodes(raw.nodes, source) : await findNodes(source, name, config, nodesFrom, options);
+  const nodes = raw.nodes ? listNodes(raw.nodes, source) : await discover();
   if (!findsNodes && nodes.length === 0) {
     throw settingsError(source, { path: ["clusters", name, "nodes"], message: "must list at least one node" });
   }
