@@ -16,7 +16,7 @@ export function isSurprise({ code, severity, consent }: GateFinding): boolean {
  * These surprises follow from the plan's changes, which its ID already covers, and from where the command is posted.
  * They have no IDs, because an offered command has to work before and after a merge.
  */
-const aboutChanges: readonly GateCode[] = ["changed_by_hand", "order_skipped", "unexpected_change"];
+const aboutChanges: readonly GateCode[] = ["changed_by_hand", "unexpected_change"];
 
 /** Lists an ID for each risk among the surprises, such as one pod that a drain deletes. */
 export function listSurpriseIds(findings: readonly GateFinding[]): readonly string[] {

@@ -27,7 +27,8 @@ async function startCluster(settings: object = { approvals: { change: "none" } }
 
   const main = { ...JSON.parse(services.files[settingsPath]).clusters.main, ...settings };
   let config = withFields(services.files[configPath]);
-  const files = { ...services.files, [configPath]: config, [settingsPath]: JSON.stringify({ clusters: { main } }) };
+  const clusters = "after" in main ? { main, staging: { ...main, context: "staging", after: undefined } } : { main };
+  const files = { ...services.files, [configPath]: config, [settingsPath]: JSON.stringify({ clusters }) };
   world.push(repository, "main", files, { author: "alice" });
   for (const node of cluster.nodes) node.config = Buffer.from(withFields(services.live.config));
 
@@ -217,6 +218,20 @@ describe("a pod without a controller", () => {
     expect(starts).toBe(false);
     expect(await run(copyCommand(reply, "continue @plan-"), issue)).toBe("succeeded");
   });
+});
+
+it("a skipped cluster order is only confirmed by the ID of a plan that showed it", async () => {
+  const { open, plan } = await startCluster({ approvals: { change: "none" }, onMerge: "sync", after: "staging" });
+  const { issue, merge } = open(...update);
+  const offer = copyCommand((await plan("upgrade main/m2", issue)).reply, "upgrade");
+  expect((await plan(offer, issue)).starts).toBe(true);
+
+  // The changes stay the same, but now staging has a say.
+  merge();
+  const outdated = await plan(offer, issue);
+  expect(outdated.starts).toBe(false);
+  expect(outdated.reply).toMatch(/plan_outdated.*main is waiting for staging/s);
+  expect((await plan(copyCommand(outdated.reply, "upgrade"), issue)).starts).toBe(true);
 });
 
 it("`continue` asks after each change on the default branch, also on a pull request at the operation's commit", async () => {
