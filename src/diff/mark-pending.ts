@@ -13,8 +13,6 @@ export function markPending(diff: NodeDiff, head: DesiredState, base: DesiredSta
   if (diff.kind !== "changed" && diff.kind !== "unchanged") return diff;
   if (head.node.address !== base.node.address) return diff;
 
-  const imageOf = ({ image, versions, schematic }: DesiredState) =>
-    `${image ?? versions?.talos?.version} ${schematic?.id}`;
   const isUpgradePending = imageOf(head) === imageOf(base);
   if (diff.kind === "unchanged" || !head.config || !base.config) return { ...diff, isUpgradePending };
 
@@ -26,6 +24,16 @@ export function markPending(diff: NodeDiff, head: DesiredState, base: DesiredSta
   });
   return { ...diff, documents, isUpgradePending };
 }
+
+/** Checks whether a pull request changes the config or image of a node that the base has at the same address. */
+export function editsNode(head: DesiredState, base: DesiredState): boolean {
+  if (head.node.address !== base.node.address) return false;
+  if (imageOf(head) !== imageOf(base)) return true;
+  return head.config !== undefined && base.config !== undefined && compareConfigs(head.config, base.config).length > 0;
+}
+
+const imageOf = ({ image, versions, schematic }: DesiredState) =>
+  `${image ?? versions?.talos?.version} ${schematic?.id}`;
 
 const hasReference = (name: string | number | undefined) => typeof name === "string" && name.includes("://");
 

@@ -23,7 +23,7 @@ import { compareNode, parseLiveConfig } from "../diff/compare-node.ts";
 import { withImageForNode } from "../diff/image-for-node.ts";
 import { createProposalMarker } from "../diff/limit-guesses.ts";
 import type { LiveNodes, LiveReading } from "../diff/live-nodes.ts";
-import { markPending } from "../diff/mark-pending.ts";
+import { editsNode, markPending } from "../diff/mark-pending.ts";
 import type { NodeDiff } from "../diff/node-diff.ts";
 import type { Redactor } from "../diff/redaction/create-redactor.ts";
 import { ignoreUserError, type Note, UserError } from "../shared/errors.ts";
@@ -215,7 +215,7 @@ async function learnDefaultBranch(
 type RenderedRevision = Revision & { readonly built: readonly DesiredResult[] };
 
 /**
- * Marks the changes that the default branch would make too.
+ * Marks the changes that the default branch would make too, and the nodes that the pull request changes.
  * If a reviewer can approve the sync by merging, also sets `configs.base` to the default branch's desired state.
  */
 async function withDefaultBranch(
@@ -234,9 +234,11 @@ async function withDefaultBranch(
     : trusted.built;
 
   const [headOf, baseOf] = [byName(heads), byName(bases)];
-  const marked = compared.map(({ diff, configs }) => {
+  const hasUnreachable = compared.some(({ diff }) => diff.kind === "unreachable");
+  const marked = compared.map(({ diff, configs }): Compared => {
     const [head, base] = [headOf.get(configs.name), baseOf.get(configs.name)];
-    return { diff: head && base ? markPending(diff, head, base) : diff, configs };
+    if (!head || !base) return { diff, configs };
+    return { diff: markPending(diff, head, base), configs, isEdited: hasUnreachable && editsNode(head, base) };
   });
   const { cluster } = request;
   const needsReviewedMerge = cluster.onMerge === "sync" && !isBranchApproval(cluster);
@@ -245,10 +247,10 @@ async function withDefaultBranch(
   // Resolve the default branch's secrets separately, because a pull request can change them, as in a SOPS file.
   const { files, signal } = trusted.context;
   const resolved = byName((await resolveDesired(bases, storesAt(files, stores), signal).catch(ignoreUserError)) ?? []);
-  return marked.map(({ diff, configs }) => {
+  return marked.map(({ configs, ...rest }) => {
     const base = [...resolved.values()].find(({ node }) => node.address === configs.desired?.node.address);
     const baseWithImage = base && configs.live && withImageForNode(base, configs.live, cluster.factory);
-    return { diff, configs: { ...configs, base: baseWithImage } };
+    return { ...rest, configs: { ...configs, base: baseWithImage } };
   });
 }
 

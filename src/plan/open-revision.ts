@@ -93,6 +93,8 @@ export function selectsAll({ name }: Cluster, selectors: readonly string[]): boo
 export interface Compared {
   readonly diff: NodeDiff;
   readonly configs: NodeConfigs;
+  /** See `PlanResult.editedNodes`. */
+  readonly isEdited?: boolean;
 }
 
 /** Creates the result for a node whose config can't be built or compared. */

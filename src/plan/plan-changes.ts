@@ -80,8 +80,9 @@ export async function planChanges(
   const quotingOnlyGit = notes.filter(({ code, subject }) => code === grantCode || (code === settingCode && !subject));
   redactor.addVisible([...new Set(quotingOnlyGit.map(({ message }) => message))]);
 
+  const editedNodes = comparison.compared.filter(({ isEdited }) => isEdited).map(({ diff }) => diff.node.name);
   // An offline plan's configs may hold placeholders, so they don't leave this function.
-  return { plan, safe: redactor.plan(plan), configs: isLive ? configs : [], redactor };
+  return { plan, safe: redactor.plan(plan), configs: isLive ? configs : [], editedNodes, redactor };
 }
 
 interface Planning {

@@ -79,6 +79,8 @@ export interface PlanResult {
   readonly safe: SafePlan;
   /** The configs that an operation sends. They contain secrets. An offline plan has none. */
   readonly configs: readonly NodeConfigs[];
+  /** The existing nodes that a pull request changes. Only its live diff lists them, and only if a node is unreachable. */
+  readonly editedNodes?: readonly string[];
   /** A redactor that knows every secret of this plan. Use it for any other output. */
   readonly redactor: Redactor;
 }

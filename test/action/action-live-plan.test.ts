@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { commentEvent, pullRequestEvent, pushEvent, workflowRunEvent } from "../../simulators/github/event-payloads.ts";
-import { openPull, settings, startActionScene } from "../support/action-scene.ts";
+import { addLabel, openPull, settings, startActionScene } from "../support/action-scene.ts";
 import { exampleFiles } from "../support/example-files.ts";
 
 const commands = readFileSync("examples/workflows/chatops.yaml", "utf8");
@@ -80,6 +80,25 @@ describe.concurrent("with live diffs", () => {
 
     expect(await conclude({})).toEqual(["action_required", "action_required"]);
     expect(await conclude({ change: (text) => `# A comment\n${text}` })).toEqual(["success", "neutral"]);
+  });
+
+  it.each([
+    { name: "only changes that node", change: { change: addLabel }, conclusion: "action_required" },
+    { name: "changes another node", change: { path: "talos/nodes/talos-m01.yaml.j2" }, conclusion: "neutral" },
+    {
+      name: "changes every node",
+      change: { path: "talos/machineconfig.yaml.j2", change: (text: string) => text.replace('"1024"', '"2048"') },
+      conclusion: "neutral",
+    },
+    { name: "changes no config", change: { change: (text: string) => `# A comment\n${text}` }, conclusion: "neutral" },
+  ])("while a node is down, a branch that $name ends with $conclusion", async ({ change, conclusion }) => {
+    const { runs, cluster, conclusions } = await startBranch(change);
+    await cluster.nodes.find(({ name }) => name === "talos-m02")?.stop();
+    await runs.pull();
+
+    await runs.live();
+
+    expect(conclusions().at(-1)).toBe(conclusion);
   });
 
   it("a live diff that reaches no node doesn't pass after one that has failed", async () => {

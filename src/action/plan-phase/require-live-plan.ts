@@ -12,6 +12,7 @@ import type { GitHub, GitHubCallOptions } from "../../adapters/github/connect-gi
 import { readWorkflows } from "../../adapters/github/read-workflow.ts";
 import type { Cluster } from "../../desired/cluster/cluster.ts";
 import { findChangedSources } from "../../desired/settings/read-settings-change.ts";
+import type { PlanResult } from "../../plan/plan-request.ts";
 import { ignoreUserError } from "../../shared/errors.ts";
 import { planCheckName } from "../job/diff-names.ts";
 import type { Job } from "../job/open-job.ts";
@@ -25,9 +26,9 @@ export const livePlanId = "live-plan";
 
 const missingTitle = "The live plan is missing. Comment /talos diff to get it";
 const missingNotice = `> [!IMPORTANT]
-> The live plan is missing, so this check can't pass yet. It normally arrives shortly after you open or update a pull request. If it doesn't, make sure that the runner can reach the nodes, and comment \`/talos diff\` on the pull request.
+> The live plan is missing, so this check can't pass yet. It normally arrives shortly after you open or update a pull request. If it doesn't, make sure that the runner can reach the nodes that this pull request changes, and comment \`/talos diff\` on the pull request.
 >
-> The nodes weren't compared for the result below.
+> Those nodes weren't compared for the result below.
 
 `;
 
@@ -48,10 +49,8 @@ export async function requireLivePlan(
 ): Promise<ClusterDiff> {
   if (diff.kind !== "planned") return diff;
 
-  const { mode, nodes } = diff.result.safe;
-  // A machine in maintenance mode has answered. Its first config has to be merged before it can be installed.
-  const hasAnswer = nodes.some((node) => node.kind !== "unreachable" || node.reason === "maintenance");
-  if (mode === "live" && hasAnswer) return asLivePlan(diff);
+  const { mode } = diff.result.safe;
+  if (mode === "live" && hasAnswer(diff.result)) return asLivePlan(diff);
 
   const { check } = diff;
   const isBlocked = check.conclusion === "failure" || check.conclusion === "action_required";
@@ -63,6 +62,14 @@ export async function requireLivePlan(
 
   const summary = missingNotice + check.summary;
   return { ...diff, check: { ...check, conclusion: "action_required", title: missingTitle, summary } };
+}
+
+/** Checks that a live diff has reached a node that the pull request changes, or any node if it changes none. */
+function hasAnswer({ plan, editedNodes = [] }: PlanResult): boolean {
+  const edited = new Set(editedNodes);
+  const awaited = plan.nodes.filter(({ node }) => edited.size === 0 || edited.has(node.name));
+  // A machine in maintenance mode has answered. Its first config has to be merged before it can be installed.
+  return awaited.some((diff) => diff.kind !== "unreachable" || diff.problem.kind === "maintenance");
 }
 
 /** Marks a diff as the result that the waiting checks get. */
@@ -90,7 +97,7 @@ async function isLivePlanDue(
   return clusters.includes(undefined) || clusters.includes(cluster.name);
 }
 
-/** A live diff that has reached no node can't tell whether the change affects the cluster, so the previous check decides. */
+/** A live diff without an answer can't tell whether the change affects the cluster, so the previous check decides. */
 async function hasPassedBefore({ cluster, target }: DiffRequest, { github, signal }: JobRepository) {
   const checks = await readCheckRuns(github, { name: planCheckName(cluster.name), sha: target.sha }, { signal });
   const latest = checks.toSorted((a, b) => b.id - a.id).find(({ status }) => status === "completed");
