@@ -10,7 +10,8 @@ const maxLength = 500;
 
 /** Struck-through text, and the marks for code, bold, italics and paragraphs. */
 const markup = /~~.*?~~|[`*“”]|(?<!\w)_+|_+(?!\w)|<\/?(?:code|b|strong|em|i|kbd|p|div)>/gi;
-const mentions = /^(?:\s*@[\w/[\]-]+[,:]?)*\s*(?:please,? +)?/i;
+/** Mentions, the label of an edit and a "please". */
+const opening = /^(?:\s*(?:edit|update)(?: ?\d)?:)?(?:\s*@[\w/[\]-]+[,:]?)*\s*(?:please,? +)?/i;
 /** A quote, a list item or an indented code block holds someone else's text, or an example. */
 const foreignText = /^(?:\s*(?:>|[-+*] )| {4}|\t)/;
 
@@ -33,9 +34,9 @@ const sentence = new RegExp(
   "i",
 );
 
-/** Returns a line without its formatting and leading mentions. */
+/** Returns a line without its formatting and its opening, such as a mention. */
 export function withoutFormatting(line: string): string {
-  return line.slice(0, maxLength).replace(markup, "").replace(mentions, "").trim();
+  return line.slice(0, maxLength).replace(markup, "").replace(opening, "").trim();
 }
 
 /** Returns the abort that a line holds as plain text, with its flags and reason. */

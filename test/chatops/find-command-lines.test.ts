@@ -167,6 +167,11 @@ describe("findCommandLines()", () => {
     expect(findAbortLines(`/talos ${text}`, { isEdited: false })).toEqual([]),
   );
 
+  it.each(["\nEDIT: /talos abort", "\n\n**Edit:** `/talos abort`", "\n\nUpdate 2: @bot /talos abort"])(
+    "reads %j as an abort if it is added to a command",
+    (text) => expect(findAbortLines(`/talos upgrade all${text}`, { isEdited: true })).toEqual(["/talos abort"]),
+  );
+
   it.each([
     ...[
       "`/talos abort`",
