@@ -32,6 +32,11 @@ export function decodeText(bytes: Uint8Array): string | undefined {
   }
 }
 
+/** Replaces each CRLF with an LF. With `core.autocrlf`, Git checks out an unchanged file with other line ends. */
+export function withUnixLineEnds(text: string): string {
+  return text.replaceAll("\r\n", "\n");
+}
+
 /** Replaces each CR that ends a line on its own with an LF. All offsets stay the same. */
 export function withoutLoneCr(text: string): string {
   return text.replace(/\r(?!\n)/g, "\n");

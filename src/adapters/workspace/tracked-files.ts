@@ -1,5 +1,6 @@
 import type { RepositoryFiles } from "../../desired/cluster/repository-files.ts";
 import { blobId } from "../../shared/blob-id.ts";
+import { withUnixLineEnds } from "../../shared/decode-text.ts";
 import { UserError } from "../../shared/errors.ts";
 import { gitEntryKind } from "../../shared/git-entry-kind.ts";
 import { type GitEntry, isInRepository, readEntry, runGit } from "./git.ts";
@@ -36,9 +37,6 @@ export async function onlyTracked(
     read: (path) => readEntry(path, index, readContent),
   };
 }
-
-/** With `core.autocrlf`, Git checks out an unchanged file with other line ends. */
-const withUnixLineEnds = (text: string) => text.replaceAll("\r\n", "\n");
 
 /** Lists the files that Git neither tracks nor ignores. A folder outside a repository has none. */
 export async function listUntracked(root: string): Promise<readonly string[]> {

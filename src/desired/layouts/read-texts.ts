@@ -1,4 +1,5 @@
 import pMap from "p-map";
+import { withUnixLineEnds } from "../../shared/decode-text.ts";
 import { isAboutFiles } from "../../shared/errors.ts";
 import type { RepositoryFiles } from "../cluster/repository-files.ts";
 import type { RenderContext } from "../config/open-render-context.ts";
@@ -24,7 +25,7 @@ export async function readTexts(
   // If a layer is too large or not text, rendering reports it.
   const readEntry = async (path: string) => {
     const text = (await readOrEmpty(files, path, signal)) ?? "";
-    return [path, text.replaceAll("\r\n", "\n")] as const;
+    return [path, withUnixLineEnds(text)] as const;
   };
 
   return new Map(await pMap(paths, readEntry, { concurrency: 16 }));

@@ -2,6 +2,7 @@ import pMap from "p-map";
 import type { RepositoryFiles, Revisions } from "../../desired/cluster/repository-files.ts";
 import { changesVariable, isScript, mayBuildConfigs, maySetVariables } from "../../desired/config/build-scripts.ts";
 import { mayBeTalosFile, talosFileKind } from "../../desired/config/talos-files.ts";
+import { withUnixLineEnds } from "../../shared/decode-text.ts";
 import { isAboutFiles } from "../../shared/errors.ts";
 import type { FileChange, FileVersion } from "./compare-file.ts";
 import { findVersionChanges, maySetVersion } from "./find-version-changes.ts";
@@ -44,8 +45,10 @@ export async function readFileChanges(
   inputs: OtherInputs,
   { signal }: { readonly signal: AbortSignal },
 ): Promise<FileChanges> {
-  const readText = async (files: RepositoryFiles, path: string) =>
-    (await files.read(path, { signal }))?.replaceAll("\r\n", "\n");
+  const readText = async (files: RepositoryFiles, path: string) => {
+    const text = await files.read(path, { signal });
+    return text && withUnixLineEnds(text);
+  };
 
   const unreadable: string[] = [];
   const read = async (path: string): Promise<FileChange | undefined> => {

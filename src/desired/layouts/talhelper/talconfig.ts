@@ -1,5 +1,7 @@
 /** Reads talconfig.yaml with its variables. Nothing is decrypted. */
+
 import { posix } from "node:path";
+import { withUnixLineEnds } from "../../../shared/decode-text.ts";
 import { parseBoolean } from "../../../talos/fields/parse-scalar.ts";
 import {
   type ConfigNode,
@@ -135,7 +137,7 @@ export const isEncrypted = (text: string): boolean =>
 
 /** Reads a file that must exist, with Unix line endings. */
 export async function readTalhelperFile(file: string, files: RepositoryFiles): Promise<string> {
-  return (await readRequired(file, files)).replaceAll("\r\n", "\n");
+  return withUnixLineEnds(await readRequired(file, files));
 }
 
 /** Substitutes the variables in keys and values. Skips `patches`, which `readPatch` substitutes as YAML text. */
