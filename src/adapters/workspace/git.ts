@@ -25,40 +25,56 @@ export interface GitEntry {
 
 /** Reads the files of a Git revision, with paths relative to `folder`. Returns undefined for an unknown revision. */
 export async function openGitRevision(folder: string, revision: string): Promise<RepositoryFiles | undefined> {
-  const git = (args: readonly string[], limit?: number, signal?: AbortSignal) => runGit(folder, args, limit, signal);
-  const prefix = (await git(["rev-parse", "--show-prefix"]))?.trim();
-  if (prefix === undefined) {
-    throw new UserError(`Cannot read revision ${JSON.stringify(revision)}: ${folder} isn't in a Git repository`, {
-      code: "input_invalid",
-      hint: "Pass a folder instead, or set --root to a Git repository.",
-    });
-  }
+  const sha = await findCommit(folder, revision);
+  return sha === undefined ? undefined : openCommit(folder, sha);
+}
 
-  const sha = (await git(["rev-parse", "--verify", "--quiet", "--end-of-options", `${revision}^{commit}`]))?.trim();
-  if (sha === undefined) return undefined;
+async function findCommit(folder: string, revision: string): Promise<string | undefined> {
+  const sha = await runGit(folder, ["rev-parse", "--verify", "--quiet", "--end-of-options", `${revision}^{commit}`]);
+  if (sha !== undefined || (await runGit(folder, ["rev-parse", "--git-dir"])) !== undefined) return sha?.trim();
 
-  const listTree = async (directory: string, signal: AbortSignal | undefined) => {
-    const args = ["ls-tree", "-r", "-z", "--full-tree", sha, "--", `${prefix}${directory}` || "."];
-    const listed = await git(args, maxListBytes, signal);
-    if (listed === undefined) throw cannotList(`the files of ${sha.slice(0, 7)}`);
-    return parseTree(listed, prefix);
-  };
+  throw new UserError(`Cannot read revision ${JSON.stringify(revision)}: ${folder} isn't in a Git repository`, {
+    code: "input_invalid",
+    hint: "Pass a folder instead, or set --root to a Git repository.",
+  });
+}
 
+/** Opens a commit. Its tree is listed once, and each of its objects is read once. */
+function openCommit(folder: string, sha: string): RepositoryFiles {
   let tree: Promise<ReadonlyMap<string, GitEntry>> | undefined;
   // All calls share the listing, so one call's signal must not cancel it.
-  const listAll = () => {
-    tree ??= listTree("", undefined).then((entries) => new Map(entries.map((entry) => [entry.path, entry])));
-    return tree;
+  const listAll = () => (tree ??= listTree(folder, sha));
+
+  const texts = new Map<string, string>();
+  const readContent = async (entry: GitEntry, signal: AbortSignal | undefined) => {
+    const text = texts.get(entry.id) ?? (await readBlob(folder, entry, signal));
+    texts.set(entry.id, text);
+    return text;
   };
+
   return {
     revision: sha,
-    read: async (path, { signal } = {}) => readEntry(path, await listAll(), (entry) => readBlob(folder, entry, signal)),
-    async list(directory, { signal, links } = {}) {
-      const entries = directory === "" ? [...(await listAll()).values()] : await listTree(directory, signal);
+    read: async (path, { signal } = {}) => readEntry(path, await listAll(), (entry) => readContent(entry, signal)),
+    async list(directory, { links } = {}) {
+      const start = posix.join(directory, ".");
+      const isBelow = ({ path }: GitEntry) => start === "." || path === start || path.startsWith(`${start}/`);
+      const entries = [...(await listAll()).values()].filter(isBelow);
       return entries.map(({ path, kind }) => (links && kind !== "file" ? `${path}/` : path)).sort();
     },
     ids: async () => new Map([...(await listAll())].map(([path, { id }]) => [path, id])),
   };
+}
+
+/** Captures the mode, ID and path in `100644 blob <id>\t<path>\0`. */
+const treeEntryPattern = /(\d+) \w+ (\w+)\t([^\0]+)/g;
+
+/** Lists a commit's entries by path. Git only lists those below the folder, and makes their paths relative to it. */
+async function listTree(folder: string, sha: string): Promise<ReadonlyMap<string, GitEntry>> {
+  const listed = await runGit(folder, ["ls-tree", "-r", "-z", sha]);
+  if (listed === undefined) throw cannotList(`the files of ${sha.slice(0, 7)}`);
+
+  const entries = [...listed.matchAll(treeEntryPattern)];
+  return new Map(entries.map(([, mode = "", id = "", path = ""]) => [path, { path, id, kind: gitEntryKind(mode) }]));
 }
 
 /** Reads a file of a Git tree or index, and follows links. Returns undefined if there is no such file. */
@@ -95,32 +111,22 @@ export async function readEntry(
  * Returns undefined for an unknown revision.
  */
 export async function openMergeBase(folder: string, revision: string): Promise<RepositoryFiles | undefined> {
-  const tip = (await openGitRevision(folder, revision)) ?? (await openGitRevision(folder, `${remoteRefs}/${revision}`));
+  const tip = (await findCommit(folder, revision)) ?? (await findCommit(folder, `${remoteRefs}/${revision}`));
   if (tip === undefined) return undefined;
 
-  const common = await runGit(folder, ["merge-base", "HEAD", tip.revision]);
-  return common === undefined ? tip : openGitRevision(folder, common.trim());
-}
-
-/** Captures the mode, ID and path in `100644 blob <id>\t<path>\0`. */
-const treeEntryPattern = /(\d+) \w+ (\w+)\t([^\0]+)/g;
-
-/** Parses the `git ls-tree` entries below `prefix`, with relative paths. */
-function parseTree(listed: string, prefix: string): readonly GitEntry[] {
-  return [...listed.matchAll(treeEntryPattern)].flatMap(([, mode = "", id = "", path = ""]) =>
-    path.startsWith(prefix) ? [{ path: path.slice(prefix.length), id, kind: gitEntryKind(mode) }] : [],
-  );
+  const common = await runGit(folder, ["merge-base", "HEAD", tip]);
+  return openCommit(folder, common?.trim() ?? tip);
 }
 
 /** Runs git in the folder, and returns its output. Returns undefined if git exits with an error. */
-export async function runGit(folder: string, args: readonly string[], maxBuffer = maxListBytes, signal?: AbortSignal) {
+export async function runGit(folder: string, args: readonly string[]) {
   const command = gitCommand(folder, args);
   try {
-    return (await run("git", command.args, { env: command.env, maxBuffer, signal })).stdout;
+    return (await run("git", command.args, { env: command.env, maxBuffer: maxListBytes })).stdout;
   } catch (error) {
     const hasExitCode = error instanceof Error && "code" in error && typeof error.code === "number";
     if (hasExitCode) return undefined;
-    throw failure(error, maxBuffer);
+    throw failure(error);
   }
 }
 
@@ -134,11 +140,11 @@ export function cannotList(what: string): UserError {
   });
 }
 
-function failure(error: unknown, limitBytes: number): unknown {
+function failure(error: unknown): unknown {
   const code = systemErrorCode(error);
   if (code === "ENOENT") return new UserError("Cannot run git: it is not installed", { code: "input_invalid" });
   if (code === "ERR_CHILD_PROCESS_STDIO_MAXBUFFER") {
-    return new UserError(`Cannot read from Git: a file or listing is larger than ${limitBytes} bytes`, {
+    return new UserError(`Cannot read from Git: a file or listing is larger than ${maxListBytes} bytes`, {
       code: "input_invalid",
     });
   }

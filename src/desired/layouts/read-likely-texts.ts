@@ -1,4 +1,6 @@
 import { isLikelyFile } from "../../shared/likely-files.ts";
+import { once } from "../../shared/memoize.ts";
+import type { RepositoryFiles } from "../cluster/repository-files.ts";
 import type { RenderContext } from "../config/open-render-context.ts";
 import { isRecipeFile, withoutComments } from "../recipes/read-recipes.ts";
 import type { Texts } from "../recipes/trace.ts";
@@ -7,19 +9,26 @@ import { isCandidate, readTexts } from "./read-texts.ts";
 /** Up to this number of candidate files, all of them are read. */
 const fewFiles = 200;
 
+/** Caches the result by revision, because both the layouts and the other programs are found in these files. */
+const cache = new WeakMap<RepositoryFiles, Promise<Texts>>();
+
 /**
  * Reads the files that may reveal the layout.
  *
  * In a large repository, reads only the files with likely paths and the files that Talos recipes refer to.
  */
-export async function readLikelyTexts(context: Pick<RenderContext, "files" | "signal">): Promise<Texts> {
+export function readLikelyTexts(context: Pick<RenderContext, "files" | "signal">): Promise<Texts> {
+  return once(cache, context.files, () => readUncached(context));
+}
+
+async function readUncached(context: Pick<RenderContext, "files" | "signal">): Promise<Texts> {
   const all = (await context.files.list("", context)).filter(isCandidate);
   if (all.length <= fewFiles) return readTexts(context, all);
 
   const likely = await readTexts(context, all.filter(isLikelyFile));
   const referencedPaths = new Set([...likely].flatMap(([file, text]) => findReferencedPaths(file, text)));
-  const endsWithReferencedPath = (path: string) =>
-    path.split("/").some((_, start, parts) => referencedPaths.has(parts.slice(start).join("/")));
+  const endsWithReferencedPath = (path: string): boolean =>
+    referencedPaths.has(path) || (path.includes("/") && endsWithReferencedPath(path.slice(path.indexOf("/") + 1)));
   return readTexts(
     context,
     all.filter((path) => likely.has(path) || endsWithReferencedPath(path)),

@@ -21,7 +21,7 @@ export async function detectClusters(files: RepositoryFiles, signal: AbortSignal
   const context =
     (await unlessUnreadable(openRenderContext(files, { signal }))) ??
     (await openRenderContext(files, { signal, templateSettings: "" }));
-  const proposals = await unlessUnreadable(proposeClusters(await readLikelyTexts(context), context));
+  const proposals = await unlessUnreadable(proposeClusters(await readLikelyTexts({ files, signal }), context));
   if (proposals === undefined || proposals.length > maxClusters) return [];
 
   const clusters = await Promise.all(proposals.map((proposal) => unlessUnreadable(toCluster(proposal, context))));
