@@ -27,7 +27,8 @@ type Program = (args: readonly string[], input: string, shell: Shell) => ShellRe
 export function followProgram(words: readonly string[], input: string, shell: Shell): ShellResult {
   const [path = "", ...args] = words;
   const name = posix.basename(path).replace(/\.exe$/, "");
-  const program = programs.find(([pattern]) => pattern.test([name, ...args, ""].join(" ")))?.[1];
+  const commandLine = [name, ...args, ""].join(" ");
+  const program = programs.find(([pattern]) => pattern.test(commandLine))?.[1];
   return (
     program?.(args, input, shell) ?? followRepositoryScript(words, input, shell) ?? taintOutputs(words, input, shell)
   );

@@ -17,6 +17,7 @@ import {
   type WordPart,
 } from "unbash";
 import { matchGlob } from "../../chatops/select-nodes.ts";
+import { memoize } from "../../shared/memoize.ts";
 import { root, type Trace } from "./trace.ts";
 
 /** The mutable state of a simulated shell. `program` simulates any command that isn't a builtin or a function. */
@@ -59,9 +60,12 @@ const wordSeparator = "\uE002";
  * Predicts a script's result, and updates `shell` as the script would. After a syntax error, the output is unknown.
  */
 export function followShell(script: string, shell: Shell, input = ""): ShellResult {
-  const syntax = parse(script);
+  const syntax = parseScript(script);
   return syntax.errors?.length ? success(shell.trace.unknown(script)) : follow(syntax, shell, input);
 }
+
+/** A script is followed for each node and each revision, but only parsed once. */
+const parseScript = memoize((script) => parse(script));
 
 /** Copies a shell, so that changes to its variables don't reach the original. */
 export function subshell(shell: Shell, changes: Partial<Shell> = {}): Shell {

@@ -1,4 +1,5 @@
 import { ignoreUserError } from "../../shared/errors.ts";
+import { memoize, once } from "../../shared/memoize.ts";
 import { isInlineMap, parseDataFile } from "../config/parse-data-file.ts";
 import type { InlineValue } from "../templates/jinja/index.ts";
 import type { Texts } from "./trace.ts";
@@ -7,12 +8,16 @@ import type { Texts } from "./trace.ts";
  * Parses a data file, with scalars as text. Returns undefined if it can't be parsed. A missing file counts as empty.
  */
 export function readData(texts: Texts, file: string): InlineValue {
+  const text = texts.get(file) ?? "";
   try {
-    return parseDataFile(texts.get(file) ?? "", file, { asText: true }) ?? undefined;
+    return once(dataByFile(text), file, () => parseDataFile(text, file, { asText: true })) ?? undefined;
   } catch (error) {
     return ignoreUserError(error);
   }
 }
+
+/** Returns the cache for a text. Every simulation reads the same files, and most are equal in both revisions. */
+const dataByFile = memoize(() => new Map<string, InlineValue>());
 
 /** Returns the value at a path of keys, or undefined if there is none. */
 export function valueAt(data: InlineValue, ...keys: readonly string[]): InlineValue {

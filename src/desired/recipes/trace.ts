@@ -48,7 +48,7 @@ export interface NodeFile {
 /** The absolute path of the repository in the simulation. */
 export const root = "/repository";
 
-const markPattern = /\uE000(\d+)\uE001/g;
+const markPattern = /\uE000\d+\uE001/g;
 
 /** Records what a recipe would write and apply for one node, and what the marks in its values stand for. */
 export class Trace {
@@ -95,7 +95,8 @@ export class Trace {
   }
 
   marks(value: string): readonly Mark[] {
-    return [...value.matchAll(markPattern)].flatMap(([, index]) => this.#marks[Number(index)] ?? []);
+    const placeholders = value.match(markPattern) ?? [];
+    return placeholders.flatMap((placeholder) => this.#marks[Number(placeholder.slice(1, -1))] ?? []);
   }
 
   hasUnknown(value: string): boolean {

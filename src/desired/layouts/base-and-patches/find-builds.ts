@@ -14,6 +14,7 @@
  */
 
 import { posix } from "node:path";
+import { once } from "../../../shared/memoize.ts";
 import type { Role } from "../../../talos/role.ts";
 import { compareNames } from "../../cluster/node-sources.ts";
 import { followRecipe, readRecipes } from "../../recipes/read-recipes.ts";
@@ -67,7 +68,9 @@ export function findBuilds(texts: Texts): readonly ClusterBuild[] {
   for (const recipe of preferredFirst) {
     const title = titleOf(recipe);
     const simulate = (node: NodeFile) => simulateRecipe(recipe, recipes, new Trace(texts, node));
-    const allBuilds = dropSharedFiles(candidates.flatMap((node) => buildsOfNode(node, simulate)));
+    const allBuilds = dropSharedFiles(
+      dropSharedLayers(candidates, simulate).flatMap((node) => buildsOfNode(node, simulate)),
+    );
     for (const [key, builds] of groupByCluster(allBuilds)) {
       // The first recipe that builds a cluster defines it. Later recipes can only add questions.
       const cluster = clusterByKey.get(key) ?? { recipe: title, nodes: oneBuildPerNode(builds), questions: [] };
@@ -155,19 +158,24 @@ function simulateRecipe(recipe: Recipe, recipes: readonly Recipe[], trace: Trace
   }));
 }
 
-/**
- * Simulates a recipe for a candidate node, and returns the builds that use the candidate's file exactly once.
- *
- * If the recipe also uses the file for a made-up node name, the file is a shared layer and doesn't define a node.
- */
-function buildsOfNode(node: NodeFile, simulate: (node: NodeFile) => readonly NodeBuild[]): readonly NodeBuild[] {
+type Simulate = (node: NodeFile) => readonly NodeBuild[];
+
+/** Drops the candidates whose file the recipe also uses for a made-up node name. Such a file doesn't define a node. */
+function dropSharedLayers(candidates: readonly NodeFile[], simulate: Simulate): readonly NodeFile[] {
+  const sharedFiles = new Map<string, readonly string[]>();
+  return candidates.filter((node) => {
+    // Besides its name, a recipe only learns a node's role and cluster (see `guessArguments`).
+    const key = JSON.stringify([node.role, clusterFolder(node.file)]);
+    const files = once(sharedFiles, key, () => simulate({ ...node, name: "another-node" }).flatMap(filesOf));
+    return !files.includes(node.file);
+  });
+}
+
+/** Simulates a recipe for a candidate node, and returns the builds that use the candidate's file exactly once. */
+function buildsOfNode(node: NodeFile, simulate: Simulate): readonly NodeBuild[] {
   const countUses = (build: NodeBuild) => filesOf(build).filter((file) => file === node.file).length;
   const baseExists = (build: NodeBuild) => build.trace.texts.has(filesOf(build)[0] ?? "");
-  const builds = simulate(node).filter((build) => countUses(build) === 1 && baseExists(build));
-  if (builds.length === 0) return [];
-
-  const isSharedLayer = simulate({ ...node, name: "another-node" }).some((build) => countUses(build) > 0);
-  return isSharedLayer ? [] : builds;
+  return simulate(node).filter((build) => countUses(build) === 1 && baseExists(build));
 }
 
 /** Drops the candidates whose file is also a layer of another node, such as the patch for a role. */
