@@ -135,3 +135,13 @@ it("a diff for each file counts as a change, and leaves out what only the folder
   expect([exitCode, outputs["changed"]]).toEqual([0, "true"]);
   expect(JSON.parse(outputs["result"] ?? "")).toMatchObject({ plans: [{ files: [{ path: "patch.yaml" }] }] });
 });
+
+it("a diff names a settings file with another extension, instead of detecting the layout", async () => {
+  const misnamed = settings.replace(".yaml", ".yml");
+  const { run } = await openPull({ ...orchard, [misnamed]: orchardSettings("main") }, tuning);
+
+  const { exitCode, outputs } = await run();
+
+  expect(exitCode).toBe(1);
+  expect(JSON.parse(outputs["result"] ?? "")).toMatchObject({ errors: [{ error: { code: "settings_missing" } }] });
+});

@@ -17,6 +17,7 @@ import {
   readSettingsChange,
   type SettingsChange,
 } from "../../desired/settings/read-settings-change.ts";
+import { readSettingsText } from "../../desired/settings/read-settings-text.ts";
 import { once } from "../../shared/memoize.ts";
 import type { Inputs } from "./inputs.ts";
 import { reportOverrun } from "./open-diff.ts";
@@ -135,7 +136,8 @@ export function openJobRepository(
 
       // If the default branch has no settings, use those that the commit adds, as the `setup` pull request does.
       // Without those, detect the clusters from the files.
-      const addsSettings = lacksSettings && target.trusted && (await files.read(path, { signal })) !== undefined;
+      const addsSettings =
+        lacksSettings && target.trusted && (await readSettingsText(files, path, { signal })) !== undefined;
       if (lacksSettings && !addsSettings) {
         const { pairClusters } = await import("../../desired/settings/pair-clusters.ts");
         const base = filesAt((await target.readBase()) ?? target.settingsSha);
