@@ -26,7 +26,7 @@ const invisibleInPlain = new RegExp(`(?!(?<=[\\p{L}\\p{N}])\\p{Zs}[\\p{L}\\p{N}]
 const fence = /^(?:```|~~~)/m;
 
 /** Matches a quoted value or a comment in an env file, or else captures an invisible character. */
-const invisibleInEnv = new RegExp(`"[^"]*"|'[^']*'|(?<=^|[ \\t])#.*|(${invisibleInPlain.source})`, "gmu");
+const invisibleInEnv = new RegExp(`=[ \\t]*(?:"[^"]*"|'[^']*')|(?<=^|[ \\t])#.*|(${invisibleInPlain.source})`, "gmu");
 
 /** What to look for in the tokens that may contain invisible characters. */
 const patterns: ReadonlyMap<string | null, RegExp | undefined> = new Map([

@@ -21,3 +21,8 @@ test("parseEnvFile() and parseDataFile() keep one in quotes, in a comment and be
   expect(parseEnvFile(text).map((line) => line.text)).toEqual(["b\u200b", "10\u00a0km"]);
   expect(parseDataFile(text, "a.env")).toEqual({ A: "b\u200b", B: "10\u00a0km" });
 });
+
+test("parseDataFile() doesn't take the apostrophes of two values for quotes", () => {
+  const text = "OWNER=Ann's\nDISK=/dev/sda\u200b\nROOM=Bob's\n";
+  expect(() => parseDataFile(text, "a.env")).toThrow(/U\+200B\) on line 2/);
+});
