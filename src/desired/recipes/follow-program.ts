@@ -193,9 +193,7 @@ function patchConfig(args: readonly string[], input: string, shell: Shell): Shel
 
   // The positionals are either `apply-config` or `machineconfig patch FILE`.
   const applies = positionals[1] !== "patch";
-  const patches = values("patch", "config-patch").map((patch) =>
-    /^@|\.ya?ml$/.test(patch) ? read(patch.replace(/^@/, ""), input, shell) : trace.unknown(`--patch ${patch}`),
-  );
+  const patches = values("patch", "config-patch").map((patch) => readPatch(patch, input, shell));
   const otherArguments = positionals.slice(applies ? 1 : 3);
   const base = read(applies ? values("file")[0] : positionals[2], input, shell);
   const parts = [base, ...patches];
@@ -212,6 +210,12 @@ function patchConfig(args: readonly string[], input: string, shell: Shell): Shel
   const [target = ""] = values("nodes");
   trace.applied.push({ config, address: trace.toPlainText(target)?.match(hostOrIpv4)?.[0] });
   return success();
+}
+
+/** Reads the value of `--patch`, which is a file's name, or a file's text as in `--patch "$(cat a.yaml)"`. */
+function readPatch(patch: string, input: string, shell: Shell): string {
+  if (/^@|\.ya?ml$/.test(patch)) return read(patch.replace(/^@/, ""), input, shell);
+  return shell.trace.layers(patch).length > 0 ? patch : shell.trace.unknown(`--patch ${patch}`);
 }
 
 /** Simulates `op inject` and similar tools as a no-op, because talos-chatops resolves references after merging. */

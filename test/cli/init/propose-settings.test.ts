@@ -93,6 +93,12 @@ build host:
     ],
     ["mise", { "mise.toml": `env._.file = "pins.env"\n[tasks.push]\nrun = '${push('{{arg(name="node")}}')}'` }],
     [
+      "a script that passes a patch's text",
+      {
+        "push.sh": `set -a; . pins.env\n${push("$1").replace("=@talos/vip.yaml", ' "$(op inject -i talos/vip.yaml)"')}`,
+      },
+    ],
+    [
       "a script",
       { "bin/push.sh": `cd "$(dirname "$0")/.."\nset -a; . pins.env\nsend() { ${push("$1")}; }\nsend "\${1:?}"` },
     ],
@@ -277,6 +283,11 @@ describe("proposeSettings() lets no node render", () => {
     ["a filter", justfile(`${template} | sed s/a/b/ | ${apply}`), /sed s\/a\/b\//],
     ["an edit in place", justfile(`t=$(mktemp); ${template} > $t; yq -i .a=1 $t; ${apply} < $t`), /yq -i/],
     ["an inline patch", justfile(`${template} | ${apply} -p 'debug: true'`), /debug: true/],
+    [
+      "an edited patch's text",
+      justfile(`${template} | ${apply} -p "$(cat talos/x.yaml | sed s/a/b/)"`),
+      /sed s\/a\/b\//,
+    ],
     ["unknown arguments", justfile(`${template} | ${apply} $(list-patches)`), /list-patches/],
     ["other template options", justfile(`${template} --trim-blocks | ${apply}`), /trim-blocks/],
     [
