@@ -1,6 +1,6 @@
 import type { Dirent } from "node:fs";
 import { readdir, readFile, realpath, stat } from "node:fs/promises";
-import { isAbsolute, join, posix, relative, resolve, sep } from "node:path";
+import { isAbsolute, join, relative, resolve, sep } from "node:path";
 import type { ListOptions, RepositoryFiles } from "../../desired/cluster/repository-files.ts";
 import { decodeFile } from "../../shared/decode-text.ts";
 import { systemErrorCode, UserError } from "../../shared/errors.ts";
@@ -55,17 +55,15 @@ async function listFiles(root: string, directory: string, { signal, links }: Lis
 
   // Listing doesn't follow links to folders, which could form a loop or leave the root.
   const found: string[] = [];
-  const folders = [start];
+  const folders = [relative(root, start).replaceAll(sep, "/")];
 
   for (let folder = folders.pop(); folder !== undefined; folder = folders.pop()) {
     signal?.throwIfAborted();
-    const parents = relative(root, folder).split(sep);
-    for (const entry of await readFolder(folder)) {
-      const path = join(folder, entry.name);
-      if (entry.isDirectory() && !skippedFolders.has(entry.name)) folders.push(path);
+    for (const entry of await readFolder(join(root, folder))) {
+      const name = below(folder, entry.name);
+      if (entry.isDirectory() && !skippedFolders.has(entry.name)) folders.push(name);
 
-      const name = posix.join(...parents, entry.name);
-      const isFile = entry.isFile() || (entry.isSymbolicLink() && (await isFileInside(root, path)));
+      const isFile = entry.isFile() || (entry.isSymbolicLink() && (await isFileInside(root, join(root, name))));
       if (isFile) found.push(name);
       else if (links && entry.isSymbolicLink()) found.push(`${name}/`);
     }
@@ -74,6 +72,9 @@ async function listFiles(root: string, directory: string, { signal, links }: Lis
 
   return found.sort();
 }
+
+/** Joins two normalized parts. `posix.join` would normalize them again, for each file of a large repository. */
+const below = (folder: string, name: string) => (folder === "" ? name : `${folder}/${name}`);
 
 async function readFolder(folder: string): Promise<readonly Dirent[]> {
   return (await readdir(folder, { withFileTypes: true }).catch(ignoreMissing)) ?? [];

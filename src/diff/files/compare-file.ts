@@ -9,6 +9,7 @@ import { posix } from "node:path";
 import { diffArrays } from "diff";
 import type { TalosFileKind } from "../../desired/config/talos-files.ts";
 import { alignCiphertext } from "../../desired/sops/align-ciphertext.ts";
+import { once } from "../../shared/memoize.ts";
 import { type ConfigDocument, documentKey } from "../../talos/tree/machine-config.ts";
 import { compareDocument, removedDocument } from "../compare-configs.ts";
 import type { FileDiff } from "../file-diff.ts";
@@ -107,11 +108,15 @@ export function versionsOf({ head, base }: FileChange): readonly VersionChange[]
   return head && base ? findVersionChanges(head.path, base.text, head.text) : [];
 }
 
+/** Caches the parsed files, because a file's diff and each kind of note need them. */
+const writtenFiles = new WeakMap<FileVersion, WrittenFile>();
+
 /** Parses one revision of a file. A missing file has no documents. */
 export function readWritten(version: FileVersion | undefined): WrittenFile {
-  if (version === undefined) return missingFile;
+  return version === undefined ? missingFile : once(writtenFiles, version, () => parseVersion(version));
+}
 
-  const { path, text, kind } = version;
+function parseVersion({ path, text, kind }: FileVersion): WrittenFile {
   if (kind === "job") return readPlainFile(path, text);
 
   const variables = path.endsWith(".env") ? variablesAsYaml(text) : undefined;

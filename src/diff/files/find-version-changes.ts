@@ -3,6 +3,7 @@
 import { buildsConfigs } from "../../desired/config/build-scripts.ts";
 import { cannotAffectNodes } from "../../desired/config/talos-files.ts";
 import type { Product, SourceLocation } from "../../shared/errors.ts";
+import { memoize } from "../../shared/memoize.ts";
 import { findProduct } from "./find-product.ts";
 
 /** A version that the head introduces, without a leading `v`. The rest of its line is omitted, as it may be secret. */
@@ -98,7 +99,7 @@ const miseTools = /(?<=^\[tools\]\n)[\s\S]*?(?=^\[|(?!.|\n))/m;
 const maxLineLength = 500;
 
 /** Lists the versions of Talos and Kubernetes in a text. */
-export function listMentions(text: string): readonly Mention[] {
+export const listMentions = memoize((text): readonly Mention[] => {
   // Keep the line breaks, so that the line numbers stay correct.
   const lines = text.replace(miseTools, (tools) => tools.replace(/.+/g, "")).split("\n");
 
@@ -122,7 +123,7 @@ export function listMentions(text: string): readonly Mention[] {
       return product && isPlausible ? { product, version, line: index + 1 } : [];
     });
   });
-}
+});
 
 const maxLinesAbove = 30;
 
