@@ -12,7 +12,6 @@ import type { NodeDiff } from "../diff/node-diff.ts";
 import type { Plan } from "../diff/plan.ts";
 import { createRedactor, type Redactor } from "../diff/redaction/create-redactor.ts";
 import { type Product, UserError } from "../shared/errors.ts";
-import { compareWithLive } from "./compare-with-live.ts";
 import { dropStandingTemplateNotes } from "./drop-standing-notes.ts";
 import { noteFollowedKeys } from "./followed-versions.ts";
 import { noteConfigOwner } from "./note-config-owner.ts";
@@ -101,6 +100,8 @@ interface Comparison extends FileComparison {
 async function compareLive({ request, head, ports, redactor, reads }: Planning): Promise<Comparison> {
   const { optional, notes } = readOptionalWorkers(request, head);
   const chosen = { ...chooseNodes(head, request, head.nodes), allNodes: head.nodes };
+  // Imported here, so that an offline diff doesn't load it.
+  const { compareWithLive } = await import("./compare-with-live.ts");
   const compared = await compareWithLive(request, chosen, ports, redactor, optional);
 
   const coverage = coverageOf(compared, reads);

@@ -17,6 +17,7 @@ import { renderTerminal } from "../../report/plan/render-terminal.ts";
 import { resultJson } from "../../report/plan/result-json.ts";
 import { isBroken, summarizePlan } from "../../report/plan/summarize-plan.ts";
 import { UserError } from "../../shared/errors.ts";
+import { withLateOptimization } from "../../shared/with-late-optimization.ts";
 import { withSteadyHeap } from "../../shared/with-steady-heap.ts";
 import type { CommandCall, ExitCode } from "../terminal/command.ts";
 import { confirmBranch } from "../terminal/confirm-branch.ts";
@@ -35,7 +36,7 @@ async function showDiff(call: CommandCall, limit: DiffLimit): Promise<ExitCode> 
   const repository = await openRepository(call);
   const revisions = await openRevisions(call, repository);
   const planned = revisions
-    ? await planOffline(call, repository, revisions, limit)
+    ? await withLateOptimization(() => planOffline(call, repository, revisions, limit))
     : [await withSteadyHeap(() => planLive(call, repository, limit))];
 
   const plans = completeHints(planned, output.subject, output.reader);
