@@ -27,7 +27,8 @@ type Program = (args: readonly string[], input: string, shell: Shell) => ShellRe
 export function followProgram(words: readonly string[], input: string, shell: Shell): ShellResult {
   const [path = "", ...args] = words;
   const name = posix.basename(path).replace(/\.exe$/, "");
-  const program = programs.find(([pattern]) => pattern.test([name, ...args, ""].join(" ")))?.[1];
+  const commandLine = [name, ...args, ""].join(" ");
+  const program = programs.find(([pattern]) => pattern.test(commandLine))?.[1];
   return (
     program?.(args, input, shell) ?? followRepositoryScript(words, input, shell) ?? taintOutputs(words, input, shell)
   );
@@ -192,9 +193,7 @@ function patchConfig(args: readonly string[], input: string, shell: Shell): Shel
 
   // The positionals are either `apply-config` or `machineconfig patch FILE`.
   const applies = positionals[1] !== "patch";
-  const patches = values("patch", "config-patch").map((patch) =>
-    /^@|\.ya?ml$/.test(patch) ? read(patch.replace(/^@/, ""), input, shell) : trace.unknown(`--patch ${patch}`),
-  );
+  const patches = values("patch", "config-patch").map((patch) => readPatch(patch, input, shell));
   const otherArguments = positionals.slice(applies ? 1 : 3);
   const base = read(applies ? values("file")[0] : positionals[2], input, shell);
   const parts = [base, ...patches];
@@ -211,6 +210,12 @@ function patchConfig(args: readonly string[], input: string, shell: Shell): Shel
   const [target = ""] = values("nodes");
   trace.applied.push({ config, address: trace.toPlainText(target)?.match(hostOrIpv4)?.[0] });
   return success();
+}
+
+/** Reads the value of `--patch`, which is a file's name, or a file's text as in `--patch "$(cat a.yaml)"`. */
+function readPatch(patch: string, input: string, shell: Shell): string {
+  if (/^@|\.ya?ml$/.test(patch)) return read(patch.replace(/^@/, ""), input, shell);
+  return shell.trace.layers(patch).length > 0 ? patch : shell.trace.unknown(`--patch ${patch}`);
 }
 
 /** Simulates `op inject` and similar tools as a no-op, because talos-chatops resolves references after merging. */
