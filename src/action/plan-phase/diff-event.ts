@@ -77,11 +77,20 @@ export function diffEvent(task: DiffTask, job: Job): Promise<void> {
 const hasPlannedSync = ({ publisher }: Job) => publisher.planned.length > 0;
 
 async function showDiffs(task: DiffTask, job: Job): Promise<void> {
-  const { inputs, publisher, repository } = job;
-  if (task.kind === "commit" && task.onDefaultBranch) await blockChecksBehind(task, job);
+  // Neither waits for the other: an outdated check can be automerged at any moment, and GitHub can be slow.
+  const work = [publishDiffs(task, job), blockChecksBehind(task, job)] as const;
+  await Promise.allSettled(work);
+  const [failures] = await Promise.all(work);
 
+  // A failed plan job would skip the syncs that have passed their own gates.
+  if (!hasPlannedSync(job)) job.publisher.conclude(failures);
+}
+
+/** Publishes each cluster's diff, and returns the reasons for which the step has to fail. */
+async function publishDiffs(task: DiffTask, job: Job): Promise<readonly string[]> {
+  const { inputs, publisher, repository } = job;
   const screening = await screenTask(task, job);
-  if (screening.kind === "answered") return publisher.conclude([]);
+  if (screening.kind === "answered") return [];
 
   const target = await pinCommits(task, repository, screening.defaultSha);
   const isScheduled = task.kind === "commit" && task.trigger === "schedule";
@@ -114,12 +123,14 @@ async function showDiffs(task: DiffTask, job: Job): Promise<void> {
 
   await writeSummary(summaryOf(diffs));
   writeDiffOutputs(diffs, publisher);
-  // A failed plan job would skip the syncs that have passed their own gates.
-  if (!hasPlannedSync(job)) publisher.conclude(diffs.flatMap(({ failure }) => failure ?? []));
+  return diffs.flatMap(({ failure }) => failure ?? []);
 }
 
-/** Blocks the checks that this head of the default branch outdates. */
-async function blockChecksBehind({ before, sha }: CommitTask, job: Job): Promise<void> {
+/** Blocks the checks that a head of the default branch outdates. */
+async function blockChecksBehind(task: DiffTask, job: Job): Promise<void> {
+  if (task.kind !== "commit" || !task.onDefaultBranch) return;
+
+  const { before, sha } = task;
   const { github, signal } = job.repository;
   const kept = before && (await readKeptCommit(github, { before, after: sha }, { signal }));
   await blockOutdatedChecks({ before: kept, sha }, job);
