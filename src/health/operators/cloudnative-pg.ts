@@ -72,7 +72,7 @@ const clusterSchema = z.object({
 
 const podSchema = z.object({
   metadata: z.extend(metadata, { labels: z.record(z.string(), z.string()) }),
-  spec: z.object({ nodeName: text, containers: z.array(z.object({ command: z.optional(z.array(z.string())) })) }),
+  spec: z.object({ nodeName: text }),
   status: z._default(z.object({ conditions: z.optional(z.array(z.object({ type: text, status: text }))) }), {}),
 });
 
@@ -207,10 +207,9 @@ async function readInstances({ status }: Database, pods: readonly Pod[], source:
   return Promise.all(pods.map(readOne));
 }
 
-/** See `getInstanceStatusFromPod` in internal/plugin/resources/instance.go. */
-function readStatus({ metadata: pod, spec }: Pod, { askPod }: StorageSource): Promise<Status> {
-  const usesTls = spec.containers.some(({ command }) => command?.includes("--status-port-tls"));
-  return askPod({ pod, port: 8000, usesTls, path: "/pg/status" }, statusSchema);
+/** See `getInstanceStatusFromPod` in v1.31.0, internal/plugin/resources/instance.go. */
+function readStatus({ metadata: pod }: Pod, { askPod }: StorageSource): Promise<Status> {
+  return askPod({ pod, port: 8000, usesTls: true, path: "/pg/status" }, statusSchema);
 }
 
 // These texts have no number, because a new text counts as progress.

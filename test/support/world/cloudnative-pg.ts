@@ -111,7 +111,7 @@ export class CloudNativePg implements StorageSystem {
     const runs = this.#runs(name);
     return {
       metadata: { namespace: "default", name, labels: { "cnpg.io/cluster": "db", "cnpg.io/podRole": "instance" } },
-      spec: { nodeName: host?.node.name, containers: [{ command: ["/controller/manager", "--status-port-tls"] }] },
+      spec: { nodeName: host?.node.name, containers: [{ command: ["/controller/manager"] }] },
       status: {
         conditions: [condition("Ready", runs && host && isNodeReady(host)), condition("ContainersReady", runs)],
       },
