@@ -48,7 +48,7 @@ var import_node_fs = __toESM(require_node_fs(), 1);
 // src/chatops/read-formatted-abort.ts
 var maxLength = 500;
 var markup = /~~.*?~~|[`*\u201c\u201d]|(?<!\w)_+|_+(?!\w)|<\/?(?:code|b|strong|em|i|kbd|p|div)>/gi;
-var mentions = /^(?:\s*@[\w/[\]-]+[,:]?)*\s*(?:please,? +)?/i;
+var opening = /^(?:\s*(?:edit|update)(?: ?\d)?:)?(?:\s*@[\w/[\]-]+[,:]?)*\s*(?:please,? +)?/i;
 var foreignText = /^(?:\s*(?:>|[-+*] )| {4}|\t)/;
 var describingVerbs = "stops|aborts|cancels|discards|ends|finishes|means|leaves|lets|releases";
 var ambiguousVerbs = "works|fails|takes|seems|waits|makes";
@@ -65,7 +65,7 @@ var sentence = new RegExp(
   "i"
 );
 function withoutFormatting(line) {
-  return line.slice(0, maxLength).replace(markup, "").replace(mentions, "").trim();
+  return line.slice(0, maxLength).replace(markup, "").replace(opening, "").trim();
 }
 function readFormattedAbort(line) {
   if (foreignText.test(line)) return void 0;

@@ -117,6 +117,9 @@ var init_encoding_lite = __esm({
 });
 
 // src/shared/errors.ts
+function ignoreUserError(error) {
+  if (!(error instanceof UserError)) throw error;
+}
 function isAboutFiles(error) {
   return error instanceof UserError && !error.isOutage && error.code !== "github_failed";
 }
@@ -2950,18 +2953,7 @@ var init_untrusted_json = __esm({
   }
 });
 
-// src/shared/network.ts
-async function untilAborted(start, signal) {
-  signal.throwIfAborted();
-  const { promise: aborted2, reject } = Promise.withResolvers();
-  const onAbort = () => reject(signal.reason);
-  signal.addEventListener("abort", onAbort, { once: true });
-  try {
-    return await Promise.race([start(), aborted2]);
-  } finally {
-    signal.removeEventListener("abort", onAbort);
-  }
-}
+// src/shared/network/request-failures.ts
 function isOutageStatus(status) {
   return status === 408 || status === 429 || status >= 500;
 }
@@ -2990,19 +2982,11 @@ function describeFailure(error, timeoutMs) {
   if (code === "EAI_AGAIN" || code === "ENOTFOUND") return `the DNS lookup failed (${code})`;
   return /^[A-Z][A-Z0-9_]+$/.test(code) ? code : "the connection failed";
 }
-var import_promises5, manifestTypes;
-var init_network = __esm({
-  "src/shared/network.ts"() {
+var init_request_failures = __esm({
+  "src/shared/network/request-failures.ts"() {
     "use strict";
-    import_promises5 = __toESM(require_promises(), 1);
     init_errors();
     init_proxy_error();
-    manifestTypes = [
-      "application/vnd.oci.image.index.v1+json",
-      "application/vnd.oci.image.manifest.v1+json",
-      "application/vnd.docker.distribution.manifest.list.v2+json",
-      "application/vnd.docker.distribution.manifest.v2+json"
-    ].join(", ");
   }
 });
 
@@ -3079,7 +3063,7 @@ var UnexpectedResponseError, sampleBytes, closingBrackets;
 var init_require_api_response = __esm({
   "src/adapters/github/require-api-response.ts"() {
     "use strict";
-    init_network();
+    init_request_failures();
     init_untrusted_json();
     UnexpectedResponseError = class extends Error {
       name = "UnexpectedResponseError";
@@ -3154,7 +3138,7 @@ var requestTimeoutMs, tokenPattern, urlLoginPattern, urlQueryPattern, maxQuoteLe
 var init_describe_request = __esm({
   "src/adapters/github/describe-request.ts"() {
     "use strict";
-    init_network();
+    init_request_failures();
     init_plain_text();
     init_untrusted_json();
     init_require_api_response();
@@ -3241,7 +3225,7 @@ var init_github_error = __esm({
   "src/adapters/github/github-error.ts"() {
     "use strict";
     init_errors();
-    init_network();
+    init_request_failures();
     init_proxy_error();
     init_untrusted_json();
     init_describe_request();
@@ -3310,12 +3294,85 @@ var init_track_quotas = __esm({
   }
 });
 
+// src/shared/network/until-aborted.ts
+async function untilAborted(start, signal) {
+  signal.throwIfAborted();
+  const { promise: aborted2, reject } = Promise.withResolvers();
+  const onAbort = () => reject(signal.reason);
+  signal.addEventListener("abort", onAbort, { once: true });
+  try {
+    return await Promise.race([start(), aborted2]);
+  } finally {
+    signal.removeEventListener("abort", onAbort);
+  }
+}
+var init_until_aborted = __esm({
+  "src/shared/network/until-aborted.ts"() {
+    "use strict";
+  }
+});
+
 // src/shared/init-hints.ts
 var movedFileHint;
 var init_init_hints = __esm({
   "src/shared/init-hints.ts"() {
     "use strict";
     movedFileHint = "If the Talos files have moved, run `talos-chatops init` to update the settings.";
+  }
+});
+
+// src/talos/fields/ip-address.ts
+var init_ip_address = __esm({
+  "src/talos/fields/ip-address.ts"() {
+    "use strict";
+  }
+});
+
+// src/talos/fields/parse-scalar.ts
+function parseBoolean(text2) {
+  if (/^([Tt]rue|TRUE|[Yy]es|YES|[Oo]n|ON|[Yy])$/.test(text2)) return true;
+  return /^([Ff]alse|FALSE|[Nn]o|NO|[Oo]ff|OFF|[Nn])$/.test(text2) ? false : void 0;
+}
+function parseNumber(text2) {
+  const [, sign2, digits] = /^([-+]?)([\d.]\S*)$/.exec(text2) ?? [];
+  const number2 = Number(digits?.replaceAll("_", "").replace(/^0(?=[0-7]+$)/, "0o"));
+  if (Number.isNaN(number2)) return void 0;
+  return sign2 === "-" ? -number2 : number2;
+}
+function parseDuration(text2) {
+  const unsigned = text2.replace(/^[-+]/, "");
+  if (unsigned === "0") return 0;
+  const parts = [...unsigned.matchAll(/(\d+(?:\.\d*)?|\.\d+)([nu\u00b5\u03bcm]?s|m|h)/gy)];
+  if (unsigned === "" || parts.map(([part]) => part).join("") !== unsigned) return void 0;
+  const seconds = parts.reduce((sum, [, count, unit = ""]) => sum + Number(count) * (unitSeconds[unit] ?? 0), 0);
+  return text2.startsWith("-") ? -seconds : seconds;
+}
+function parseByteSize(text2) {
+  const [, digits, prefix2 = "", binary2] = /^([\d.,]+)\s*(?:([kmgtpe])(i)?)?b?$/.exec(text2.trimEnd().toLowerCase()) ?? [];
+  const base = binary2 ? 1024 : 1e3;
+  const exponent = prefixExponents[prefix2] ?? 0;
+  const bytes = Number(digits?.replaceAll(",", "")) * base ** exponent;
+  return bytes < 2 ** 64 ? bytes : void 0;
+}
+var unitSeconds, prefixExponents, controlCharacter;
+var init_parse_scalar = __esm({
+  "src/talos/fields/parse-scalar.ts"() {
+    "use strict";
+    init_ip_address();
+    unitSeconds = {
+      ns: 1e-9,
+      us: 1e-6,
+      \u00B5s: 1e-6,
+      // U+00B5, the micro sign
+      \u03BCs: 1e-6,
+      // U+03BC, the Greek letter mu
+      ms: 1e-3,
+      s: 1,
+      m: 60,
+      h: 3600
+    };
+    prefixExponents = { k: 1, m: 2, g: 3, t: 4, p: 5, e: 6 };
+    controlCharacter = new RegExp("\\p{Cc}", "u");
   }
 });
 
@@ -4225,6 +4282,56 @@ var init_consents = __esm({
   }
 });
 
+// node_modules/damerau-levenshtein/index.js
+var require_damerau_levenshtein = __commonJS({
+  "node_modules/damerau-levenshtein/index.js"(exports2, module2) {
+    module2.exports = function(__this, that, limit2) {
+      var thisLength = __this.length, thatLength = that.length, matrix = [];
+      limit2 = (limit2 || (thatLength > thisLength ? thatLength : thisLength)) + 1;
+      for (var i = 0; i < limit2; i++) {
+        matrix[i] = [i];
+        matrix[i].length = limit2;
+      }
+      for (i = 0; i < limit2; i++) {
+        matrix[0][i] = i;
+      }
+      if (Math.abs(thisLength - thatLength) > (limit2 || 100)) {
+        return prepare(limit2 || 100);
+      }
+      if (thisLength === 0) {
+        return prepare(thatLength);
+      }
+      if (thatLength === 0) {
+        return prepare(thisLength);
+      }
+      var j, this_i, that_j, cost, min, t;
+      for (i = 1; i <= thisLength; ++i) {
+        this_i = __this[i - 1];
+        for (j = 1; j <= thatLength; ++j) {
+          if (i === j && matrix[i][j] > 4) return prepare(thisLength);
+          that_j = that[j - 1];
+          cost = this_i === that_j ? 0 : 1;
+          min = matrix[i - 1][j] + 1;
+          if ((t = matrix[i][j - 1] + 1) < min) min = t;
+          if ((t = matrix[i - 1][j - 1] + cost) < min) min = t;
+          matrix[i][j] = i > 1 && j > 1 && this_i === that[j - 2] && __this[i - 2] === that_j && (t = matrix[i - 2][j - 2] + cost) < min ? t : min;
+        }
+      }
+      return prepare(matrix[thisLength][thatLength]);
+      function prepare(steps) {
+        var length = Math.max(thisLength, thatLength);
+        var relative = length === 0 ? 0 : steps / length;
+        var similarity = 1 - relative;
+        return {
+          steps,
+          relative,
+          similarity
+        };
+      }
+    };
+  }
+});
+
 // src/shared/nearest-name.ts
 function nearestName(word2, candidates) {
   const typed = word2.toLowerCase();
@@ -4242,29 +4349,13 @@ function nearestName(word2, candidates) {
 }
 function editDistance(from, to, limit2) {
   if (Math.abs(from.length - to.length) >= limit2) return limit2;
-  let beforePrevious = [];
-  let previous = Array.from({ length: to.length + 1 }, (_, index) => index);
-  for (let row = 1; row <= from.length; row++) {
-    const current = [row];
-    for (let column = 1; column <= to.length; column++) {
-      const same = from[row - 1] === to[column - 1];
-      const swapped = row > 1 && column > 1 && from[row - 1] === to[column - 2] && from[row - 2] === to[column - 1];
-      const deletion = at(previous, column) + 1;
-      const insertion = at(current, column - 1) + 1;
-      const substitution = at(previous, column - 1) + (same ? 0 : 1);
-      const transposition = swapped ? at(beforePrevious, column - 2) + 1 : Number.POSITIVE_INFINITY;
-      current.push(Math.min(deletion, insertion, substitution, transposition));
-    }
-    [beforePrevious, previous] = [previous, current];
-  }
-  return Math.min(limit2, at(previous, to.length));
+  return Math.min(limit2, (0, import_damerau_levenshtein.default)(from, to).steps);
 }
-function at(row, column) {
-  return row[column] ?? Number.POSITIVE_INFINITY;
-}
+var import_damerau_levenshtein;
 var init_nearest_name = __esm({
   "src/shared/nearest-name.ts"() {
     "use strict";
+    import_damerau_levenshtein = __toESM(require_damerau_levenshtein(), 1);
   }
 });
 
@@ -4357,8 +4448,7 @@ function readImage(word2) {
 function readSeconds(word2) {
   if (!/^(?:\d{1,6}[smh])+$/.test(word2.text))
     throwInvalid(word2, "This isn't a duration", "Write it as 90s, 5m or 1h30m.");
-  const parts = [...word2.text.matchAll(/(?<!\d)(\d+)([smh])/g)];
-  const seconds = parts.reduce((sum, [, amount, unit = ""]) => sum + Number(amount) * (unitSeconds[unit] ?? 0), 0);
+  const seconds = parseDuration(word2.text) ?? 0;
   if (seconds >= 1 && seconds <= 24 * 3600) return seconds;
   return throwInvalid(word2, "The duration must be between 1s and 24h");
 }
@@ -4404,12 +4494,13 @@ function readText(word2) {
 function throwInvalid(word2, message, hint) {
   throw new ParseError("value_invalid", message, word2, { hint });
 }
-var valueReaders, clusterPart, clusterNamePattern, nodeNamePattern, nodeSelector, selectorHint, groups, requirement, labelSelector, versionPattern, registry2, pathSegment, tag, digest, imagePattern, unitSeconds, systemPartitions, volumeLabel, maxHours, talosRoles, maxTextLength;
+var valueReaders, clusterPart, clusterNamePattern, nodeNamePattern, nodeSelector, selectorHint, groups, requirement, labelSelector, versionPattern, registry2, pathSegment, tag, digest, imagePattern, systemPartitions, volumeLabel, maxHours, talosRoles, maxTextLength;
 var init_read_value = __esm({
   "src/chatops/read-value.ts"() {
     "use strict";
     init_consents();
     init_nearest_name();
+    init_parse_scalar();
     init_parsed_command();
     valueReaders = {
       cluster: readCluster,
@@ -4442,7 +4533,6 @@ var init_read_value = __esm({
     tag = "\\w[\\w.-]{0,127}";
     digest = "[a-z0-9]+:[0-9a-f]{32,128}";
     imagePattern = new RegExp(`^(?:${registry2}/)?${pathSegment}(?:/${pathSegment})*(?::${tag})?(?:@${digest})?$`);
-    unitSeconds = { s: 1, m: 60, h: 3600 };
     systemPartitions = ["STATE", "EPHEMERAL", "META", "ETCD", "CRI", "KUBELET", "LOG"];
     volumeLabel = /^[urs]-[A-Za-z0-9-]{1,34}$/;
     maxHours = 87600;
@@ -4519,7 +4609,7 @@ function optional2(schema7, description) {
 function defaultSecretOf(type) {
   return `TALOS_${type.toUpperCase()}_URL`;
 }
-var described, matching2, nonEmpty, nameRule, namePattern, name, reserved, usableName, nodeName, addressPattern, addressRule, address, pathPattern, patchPattern, pathRule, path, patchPath, patches, texts, url, role, workers, node2, generate, config2, versionSource, versions, variable, secrets, durationRule, duration2, selector, guards, checkSchema, job, approvals, permission, bucket, retention, snapshotFields, snapshots, limitRule, workerLimit, labelKey, podSelectors, defaultTestPodImage, testPodRule, operations, time2, window2, fixedPath, bootstrap, alertLabel, alertMatchers, notification, notifications, cluster, bot, settingsSchema;
+var described, matching2, nonEmpty, nameRule, namePattern, name, reserved, usableName, nodeName, addressPattern, addressRule, address, pathPattern, patchPattern, pathRule, path, patchPath, patches, texts, url, role, workers, node2, generate, config2, versionSource, versions, variable, secrets, durationRule, durationPattern, duration2, selector, guards, checkSchema, job, approvals, permission, bucket, retention, snapshotFields, snapshots, limitRule, workerLimit, labelKey, podSelectors, defaultTestPodImage, testPodRule, operations, time2, window2, fixedPath, bootstrap, alertLabel, alertMatchers, notification, notifications, cluster, bot, settingsSchema;
 var init_settings_schema = __esm({
   "src/desired/cluster/settings-schema.ts"() {
     "use strict";
@@ -4687,7 +4777,8 @@ var init_settings_schema = __esm({
       )
     });
     durationRule = "must be a duration such as 90s or 10m";
-    duration2 = matching2(/^(\d+(\.\d+)?(ms|s|m|h))+$/, durationRule);
+    durationPattern = /^(\d+(\.\d+)?(ms|s|m|h))+$/;
+    duration2 = matching2(durationPattern, durationRule);
     selector = strictObject({
       matchLabels: optional2(record(string2(), string2()), "Labels that an object must have."),
       matchExpressions: optional2(
@@ -4948,7 +5039,7 @@ var init_settings_schema = __esm({
     notifications = array(notification).check(
       superRefine((targets, context) => {
         const keys = targets.map(({ type, secret: secret3, service }) => `${type} ${service ?? secret3 ?? defaultSecretOf(type)}`);
-        const index = keys.findIndex((key, at2) => keys.indexOf(key) !== at2);
+        const index = keys.findIndex((key, at) => keys.indexOf(key) !== at);
         const message = "has the same type and address as an earlier target. Remove it, or give it its own secret";
         if (index >= 0) context.addIssue({ code: "custom", path: [index], message, input: targets });
       })
@@ -12301,7 +12392,7 @@ var init_find_invisible = __esm({
     invisibleInIndent = new RegExp(`^ *${invisible.source}`, "mu");
     invisibleInPlain = new RegExp(`(?!(?<=[\\p{L}\\p{N}])\\p{Zs}[\\p{L}\\p{N}])${invisible.source}`, "u");
     fence = /^(?:```|~~~)/m;
-    invisibleInEnv = new RegExp(`"[^"]*"|'[^']*'|(?<=^|[ \\t])#.*|(${invisibleInPlain.source})`, "gmu");
+    invisibleInEnv = new RegExp(`=[ \\t]*(?:"[^"]*"|'[^']*')|(?<=^|[ \\t])#.*|(${invisibleInPlain.source})`, "gmu");
     patterns = /* @__PURE__ */ new Map([
       ["plain", invisibleInPlain],
       ["comment", oldLineBreak],
@@ -18318,7 +18409,7 @@ var require_atomic_sleep = __commonJS({
   "node_modules/atomic-sleep/index.js"(exports2, module2) {
     "use strict";
     if (typeof SharedArrayBuffer !== "undefined" && typeof Atomics !== "undefined") {
-      let sleep2 = function(ms) {
+      let sleep = function(ms) {
         const valid = ms > 0 && ms < Infinity;
         if (valid === false) {
           if (typeof ms !== "number" && typeof ms !== "bigint") {
@@ -18329,9 +18420,9 @@ var require_atomic_sleep = __commonJS({
         Atomics.wait(nil, 0, 0, Number(ms));
       };
       const nil = new Int32Array(new SharedArrayBuffer(4));
-      module2.exports = sleep2;
+      module2.exports = sleep;
     } else {
-      let sleep2 = function(ms) {
+      let sleep = function(ms) {
         const valid = ms > 0 && ms < Infinity;
         if (valid === false) {
           if (typeof ms !== "number" && typeof ms !== "bigint") {
@@ -18343,7 +18434,7 @@ var require_atomic_sleep = __commonJS({
         while (target > Date.now()) {
         }
       };
-      module2.exports = sleep2;
+      module2.exports = sleep;
     }
   }
 });
@@ -18356,7 +18447,7 @@ var require_sonic_boom = __commonJS({
     var EventEmitter = __require("node:events");
     var inherits = __require("node:util").inherits;
     var path5 = __require("node:path");
-    var sleep2 = require_atomic_sleep();
+    var sleep = require_atomic_sleep();
     var assert = __require("node:assert");
     var BUSY_WRITE_TIMEOUT = 100;
     var kEmptyBuffer = Buffer.allocUnsafe(0);
@@ -18502,7 +18593,7 @@ var require_sonic_boom = __commonJS({
           if ((err.code === "EAGAIN" || err.code === "EBUSY") && this.retryEAGAIN(err, this._writingBuf.length, this._len - this._writingBuf.length)) {
             if (this.sync) {
               try {
-                sleep2(BUSY_WRITE_TIMEOUT);
+                sleep(BUSY_WRITE_TIMEOUT);
                 this.release(void 0, 0);
               } catch (err2) {
                 this.release(err2);
@@ -18815,7 +18906,7 @@ var require_sonic_boom = __commonJS({
           if (shouldRetry && !this.retryEAGAIN(err, buf.length, this._len - buf.length)) {
             throw err;
           }
-          sleep2(BUSY_WRITE_TIMEOUT);
+          sleep(BUSY_WRITE_TIMEOUT);
         }
       }
       try {
@@ -18852,7 +18943,7 @@ var require_sonic_boom = __commonJS({
           if (shouldRetry && !this.retryEAGAIN(err, buf.length, this._len - buf.length)) {
             throw err;
           }
-          sleep2(BUSY_WRITE_TIMEOUT);
+          sleep(BUSY_WRITE_TIMEOUT);
         }
       }
     }
@@ -19749,7 +19840,7 @@ var require_transport = __commonJS({
     var getCallers = require_caller();
     var { join: join3, isAbsolute, sep: sep2 } = __require("node:path");
     var { fileURLToPath } = __require("node:url");
-    var sleep2 = require_atomic_sleep();
+    var sleep = require_atomic_sleep();
     var onExit = require_on_exit_leak_free();
     var ThreadStream = require_thread_stream();
     var { transportUsesMultistreamSym } = require_symbols();
@@ -19873,7 +19964,7 @@ var require_transport = __commonJS({
           return;
         }
         stream.flushSync();
-        sleep2(100);
+        sleep(100);
         stream.end();
       }
       return stream;
@@ -21960,8 +22051,8 @@ var require_colorette = __commonJS({
     var isColorSupported = !isDisabled2 && (isForced || isWindows && !isDumbTerminal || isCompatibleTerminal || isCI);
     var replaceClose = (index, string4, close, replace, head = string4.substring(0, index) + replace, tail = string4.substring(index + close.length), next = tail.indexOf(close)) => head + (next < 0 ? tail : replaceClose(next, tail, close, replace));
     var clearBleed = (index, string4, open, close, replace) => index < 0 ? open + string4 + close : open + replaceClose(index, string4, close, replace) + close;
-    var filterEmpty = (open, close, replace = open, at2 = open.length + 1) => (string4) => string4 || !(string4 === "" || string4 === void 0) ? clearBleed(
-      ("" + string4).indexOf(close, at2),
+    var filterEmpty = (open, close, replace = open, at = open.length + 1) => (string4) => string4 || !(string4 === "" || string4 === void 0) ? clearBleed(
+      ("" + string4).indexOf(close, at),
       string4,
       open,
       close,
@@ -22726,7 +22817,7 @@ var require_sonic_boom2 = __commonJS({
     var inherits = __require("node:util").inherits;
     var path5 = __require("node:path");
     var assert = __require("node:assert");
-    var sleep2 = require_atomic_sleep();
+    var sleep = require_atomic_sleep();
     var BUSY_WRITE_TIMEOUT = 100;
     var kEmptyBuffer = Buffer.allocUnsafe(0);
     var MAX_WRITE = 16 * 1024;
@@ -22899,7 +22990,7 @@ var require_sonic_boom2 = __commonJS({
           if (isRetryableErr && !retriesExhausted && this.retryEAGAIN(err, this._writingBuf.length, this._len - this._writingBuf.length)) {
             if (this.sync) {
               try {
-                sleep2(BUSY_WRITE_TIMEOUT);
+                sleep(BUSY_WRITE_TIMEOUT);
                 this.release(void 0, 0);
               } catch (err2) {
                 this.release(err2);
@@ -23332,7 +23423,7 @@ var require_sonic_boom2 = __commonJS({
             if (!shouldRetry || retriesExhausted || !this.retryEAGAIN(err, buf.length, this._len - buf.length)) {
               throw err;
             }
-            sleep2(BUSY_WRITE_TIMEOUT);
+            sleep(BUSY_WRITE_TIMEOUT);
           }
         }
       } finally {
@@ -23374,7 +23465,7 @@ var require_sonic_boom2 = __commonJS({
             if (!shouldRetry || retriesExhausted || !this.retryEAGAIN(err, buf.length, this._len - buf.length)) {
               throw err;
             }
-            sleep2(BUSY_WRITE_TIMEOUT);
+            sleep(BUSY_WRITE_TIMEOUT);
           }
         }
       } finally {
@@ -23385,9 +23476,9 @@ var require_sonic_boom2 = __commonJS({
       if (this.destroyed) {
         return;
       }
-      const opening = this._opening;
+      const opening2 = this._opening;
       actualClose(this);
-      if (opening && this._flushPending > 0) {
+      if (opening2 && this._flushPending > 0) {
         this.emit("error", new Error("SonicBoom destroyed"));
       }
     };
@@ -28122,12 +28213,12 @@ var require_light = __commonJS({
           stop(options2 = {}) {
             var done, waitForExecuting;
             options2 = parser$5.load(options2, this.stopDefaults);
-            waitForExecuting = (at2) => {
+            waitForExecuting = (at) => {
               var finished;
               finished = () => {
                 var counts;
                 counts = this._states.counts;
-                return counts[0] + counts[1] + counts[2] + counts[3] === at2;
+                return counts[0] + counts[1] + counts[2] + counts[3] === at;
               };
               return new this.Promise((resolve2, reject) => {
                 if (finished()) {
@@ -31279,12 +31370,12 @@ var require_Bottleneck = __commonJS({
         stop(options2 = {}) {
           var done, waitForExecuting;
           options2 = parser2.load(options2, this.stopDefaults);
-          waitForExecuting = (at2) => {
+          waitForExecuting = (at) => {
             var finished;
             finished = () => {
               var counts;
               counts = this._states.counts;
-              return counts[0] + counts[1] + counts[2] + counts[3] === at2;
+              return counts[0] + counts[1] + counts[2] + counts[3] === at;
             };
             return new this.Promise((resolve2, reject) => {
               if (finished()) {
@@ -34517,16 +34608,16 @@ function fetchWithin(timeoutMs) {
     }
   };
 }
-var import_promises7, Client, abortError;
+var import_promises6, Client, abortError;
 var init_create_client = __esm({
   "src/adapters/github/create-client.ts"() {
     "use strict";
-    import_promises7 = __toESM(require_promises(), 1);
+    import_promises6 = __toESM(require_promises(), 1);
     init_dist_bundle5();
     init_dist_bundle6();
     init_dist_src5();
     init_errors();
-    init_network();
+    init_until_aborted();
     init_describe_request();
     init_github_error();
     init_limit_writes();
@@ -39554,7 +39645,9 @@ var package_default = {
     "age-encryption": "0.3.1",
     bottleneck: "2.19.5",
     commander: "15.1.0",
+    "damerau-levenshtein": "1.0.8",
     diff: "10.0.1",
+    "modern-tar": "0.8.7",
     nunjucks: "3.2.5",
     "p-map": "7.1.2",
     pino: "10.4.0",
@@ -39580,6 +39673,7 @@ var package_default = {
     "@octokit/webhooks-examples": "7.6.1",
     "@octokit/webhooks-methods": "6.0.0",
     "@octokit/webhooks-schemas": "7.6.1",
+    "@types/damerau-levenshtein": "1.0.2",
     "@types/node": "24.19.2",
     "@types/pngjs": "6.0.5",
     "@typescript/typescript6": "6.0.2",
@@ -39991,7 +40085,7 @@ var import_node_events2 = __toESM(require_node_events(), 1);
 init_errors();
 
 // src/adapters/github/await-visible.ts
-var import_promises6 = __toESM(require_promises(), 1);
+var import_promises5 = __toESM(require_promises(), 1);
 init_untrusted_json();
 init_github_error();
 var pausesSeconds = [0.25, 0.75, 1, 2];
@@ -40000,7 +40094,7 @@ async function awaitVisible({ secondMs = 1e3 }, read, isVisible, { signal }) {
   for (const seconds of pausesSeconds) {
     const answer2 = await read();
     if (isVisible(answer2)) return answer2;
-    await (0, import_promises6.setTimeout)(seconds * secondMs, void 0, { signal });
+    await (0, import_promises5.setTimeout)(seconds * secondMs, void 0, { signal });
   }
   return read();
 }
@@ -40516,7 +40610,7 @@ init_github_error();
 
 // src/adapters/github/own-comments.ts
 init_memoize();
-init_network();
+init_until_aborted();
 init_untrusted_json();
 init_github_error();
 function commentMarker(key, part) {
@@ -40950,6 +41044,7 @@ function configPaths({ config: config4, nodes: nodes2 }) {
 }
 
 // src/desired/cluster/operation-settings.ts
+init_parse_scalar();
 init_settings_schema();
 var secondsOr = (text2, fallback) => durationSeconds(text2 ?? "") ?? fallback;
 function toOperations(raw) {
@@ -40985,14 +41080,8 @@ function toBot({ appId, workflow }) {
 function toPermissions(raw) {
   return raw ?? [{ commands: ["destroy"], role: "admin" }, { role: "write" }];
 }
-var unitSeconds2 = { ms: 1e-3, s: 1, m: 60, h: 3600 };
 function durationSeconds(text2) {
-  if (!/^(\d+(\.\d+)?(ms|s|m|h))+$/.test(text2)) return void 0;
-  let seconds = 0;
-  for (const [, amount, unit] of text2.matchAll(/(?<!\d)(\d+(?:\.\d+)?)(ms|s|m|h)/g)) {
-    seconds += Number(amount) * unitSeconds2[unit];
-  }
-  return seconds;
+  return durationPattern.test(text2) ? parseDuration(text2) : void 0;
 }
 
 // src/chatops/select-nodes.ts
@@ -41125,13 +41214,13 @@ function pathMatcher(path5, config4) {
   };
 }
 function pathPattern2(path5, config4) {
-  const roles2 = Object.values(config4.roleNames).map(escapeRegExp).join("|");
+  const roles2 = Object.values(config4.roleNames).map(RegExp.escape).join("|");
   const groups4 = /* @__PURE__ */ new Map([
     ["{node}", "[A-Za-z0-9][A-Za-z0-9._-]*"],
     ["{role}", roles2]
   ]);
   const source = path5.split(/(\{node\}|\{role\})/).map((part, index, parts) => {
-    if (!groups4.has(part)) return escapeRegExp(part);
+    if (!groups4.has(part)) return RegExp.escape(part);
     const name2 = part.slice(1, -1);
     return parts.indexOf(part) === index ? `(?<${name2}>${groups4.get(part)})` : `\\k<${name2}>`;
   });
@@ -41140,9 +41229,6 @@ function pathPattern2(path5, config4) {
 function roleNamed(text2, config4) {
   if (text2 === void 0) return void 0;
   return text2 === config4.roleNames.controlplane ? "controlplane" : "worker";
-}
-function escapeRegExp(text2) {
-  return text2.replace(/[.*+?^${}()|[\]\\]/g, "\\$&");
 }
 
 // src/desired/layouts/base-and-patches/definition.ts
@@ -41734,9 +41820,13 @@ async function completeCluster(source, name2, raw, trustedFiles, options2) {
     const { index, message, hint } = wrongRule;
     throw settingsError(source, { path: ["clusters", name2, "permissions", index], message, hint });
   }
-  const { nodesFrom = trustedFiles } = options2;
+  const { nodesFrom = trustedFiles, usedCluster = name2 } = options2;
+  const discover = async () => {
+    const found = findNodes(source, name2, config4, nodesFrom, options2);
+    return name2 === usedCluster ? found : await found.catch(ignoreUserError) ?? [];
+  };
   const findsNodes = raw.nodes === void 0;
-  const nodes2 = raw.nodes ? listNodes(raw.nodes, source) : await findNodes(source, name2, config4, nodesFrom, options2);
+  const nodes2 = raw.nodes ? listNodes(raw.nodes, source) : await discover();
   if (!findsNodes && nodes2.length === 0) {
     throw settingsError(source, { path: ["clusters", name2, "nodes"], message: "must list at least one node" });
   }
@@ -41930,12 +42020,12 @@ async function readPullRequest(github, number2, options2) {
   return describePullRequest(data);
 }
 function describePullRequest(data) {
-  const { number: number2, state, head, base, merged_at: at2, merged_by: by } = data;
+  const { number: number2, state, head, base, merged_at: at, merged_by: by } = data;
   const pull = { number: number2, open: state === "open", headSha: head.sha, headRef: head.ref, baseSha: base.sha };
-  const isMergedIntoDefault = at2 !== null && base.ref === base.repo.default_branch;
+  const isMergedIntoDefault = at !== null && base.ref === base.repo.default_branch;
   if (!isMergedIntoDefault) return { ...pull, otherBase: otherBaseOf(base), fork: isFork(head.repo?.id, base.repo.id) };
   const merger = { login: by?.login ?? "ghost", id: by?.id ?? 0 };
-  return { ...pull, fork: false, merged: { by: merger, at: at2, isAutomatic: Boolean(data.auto_merge) } };
+  return { ...pull, fork: false, merged: { by: merger, at, isAutomatic: Boolean(data.auto_merge) } };
 }
 function otherBaseOf({ ref, repo }) {
   return typeof ref === "string" && ref !== field(repo, "default_branch") ? ref : void 0;
@@ -41946,7 +42036,7 @@ function isFork(headRepositoryId, baseRepositoryId) {
 async function listLabelEvents(github, { number: number2, label }, options2) {
   const { rest, repo, paginate: paginate3 } = await openApi(github, options2);
   const call = paginate3(rest.issues.listEvents, { ...repo, issue_number: number2, per_page: 100 });
-  return (await awaitApi(call, "read the label's history", "issues: read")).filter((event) => "label" in event && event.label.name === label).map(({ id: id2, event, actor, created_at: at2 }) => ({ id: id2, at: at2, actor, isAdded: event === "labeled" })).toSorted((a, b) => a.id - b.id);
+  return (await awaitApi(call, "read the label's history", "issues: read")).filter((event) => "label" in event && event.label.name === label).map(({ id: id2, event, actor, created_at: at }) => ({ id: id2, at, actor, isAdded: event === "labeled" })).toSorted((a, b) => a.id - b.id);
 }
 async function removeLabel(github, { number: number2, label }, options2) {
   const { rest, repo, onceFound } = await openApi(github, options2);
@@ -42008,7 +42098,7 @@ async function readLabelRequest(github, eventId, options2) {
 // src/chatops/read-formatted-abort.ts
 var maxLength2 = 500;
 var markup = /~~.*?~~|[`*\u201c\u201d]|(?<!\w)_+|_+(?!\w)|<\/?(?:code|b|strong|em|i|kbd|p|div)>/gi;
-var mentions = /^(?:\s*@[\w/[\]-]+[,:]?)*\s*(?:please,? +)?/i;
+var opening = /^(?:\s*(?:edit|update)(?: ?\d)?:)?(?:\s*@[\w/[\]-]+[,:]?)*\s*(?:please,? +)?/i;
 var foreignText = /^(?:\s*(?:>|[-+*] )| {4}|\t)/;
 var describingVerbs = "stops|aborts|cancels|discards|ends|finishes|means|leaves|lets|releases";
 var ambiguousVerbs = "works|fails|takes|seems|waits|makes";
@@ -42025,7 +42115,7 @@ var sentence = new RegExp(
   "i"
 );
 function withoutFormatting(line) {
-  return line.slice(0, maxLength2).replace(markup, "").replace(mentions, "").trim();
+  return line.slice(0, maxLength2).replace(markup, "").replace(opening, "").trim();
 }
 function readFormattedAbort(line) {
   if (foreignText.test(line)) return void 0;
@@ -42895,49 +42985,7 @@ function isEmpty2(node3) {
 
 // src/talos/fields/canonical-spelling.ts
 var import_node_querystring = __toESM(require_node_querystring(), 1);
-
-// src/talos/fields/parse-scalar.ts
-function parseBoolean(text2) {
-  if (/^([Tt]rue|TRUE|[Yy]es|YES|[Oo]n|ON|[Yy])$/.test(text2)) return true;
-  return /^([Ff]alse|FALSE|[Nn]o|NO|[Oo]ff|OFF|[Nn])$/.test(text2) ? false : void 0;
-}
-function parseNumber(text2) {
-  const [, sign2, digits] = /^([-+]?)([\d.]\S*)$/.exec(text2) ?? [];
-  const number2 = Number(digits?.replaceAll("_", "").replace(/^0(?=[0-7]+$)/, "0o"));
-  if (Number.isNaN(number2)) return void 0;
-  return sign2 === "-" ? -number2 : number2;
-}
-var unitSeconds3 = {
-  ns: 1e-9,
-  us: 1e-6,
-  \u00B5s: 1e-6,
-  // U+00B5, the micro sign
-  \u03BCs: 1e-6,
-  // U+03BC, the Greek letter mu
-  ms: 1e-3,
-  s: 1,
-  m: 60,
-  h: 3600
-};
-function parseDuration(text2) {
-  const unsigned = text2.replace(/^[-+]/, "");
-  if (unsigned === "0") return 0;
-  const parts = [...unsigned.matchAll(/(\d+(?:\.\d*)?|\.\d+)([nu\u00b5\u03bcm]?s|m|h)/gy)];
-  if (unsigned === "" || parts.map(([part]) => part).join("") !== unsigned) return void 0;
-  const seconds = parts.reduce((sum, [, count, unit = ""]) => sum + Number(count) * (unitSeconds3[unit] ?? 0), 0);
-  return text2.startsWith("-") ? -seconds : seconds;
-}
-var prefixExponents = { k: 1, m: 2, g: 3, t: 4, p: 5, e: 6 };
-function parseByteSize(text2) {
-  const [, digits, prefix2 = "", binary2] = /^([\d.,]+)\s*(?:([kmgtpe])(i)?)?b?$/.exec(text2.trimEnd().toLowerCase()) ?? [];
-  const base = binary2 ? 1024 : 1e3;
-  const exponent = prefixExponents[prefix2] ?? 0;
-  const bytes = Number(digits?.replaceAll(",", "")) * base ** exponent;
-  return bytes < 2 ** 64 ? bytes : void 0;
-}
-var controlCharacter = new RegExp("\\p{Cc}", "u");
-
-// src/talos/fields/canonical-spelling.ts
+init_parse_scalar();
 function canonicalSpelling(text2, field2) {
   if (field2.trimmed) return text2.replace(/^[\t\n\v\f\r]+/, "");
   if (field2.kind === "enum") return field2.values.find((value) => value.toLowerCase() === text2.toLowerCase()) ?? text2;
@@ -43064,6 +43112,19 @@ var replacedSince = (version2, spec) => mark(spec, { replacedSince: version2 });
 var shorthand = (key, spec) => mark(spec, { shorthand: key });
 var immediate = (spec) => mark(spec, { immediate: true });
 var requiredString = required2(kept("string"));
+
+// src/talos/fields/allowed-roles.ts
+var allowedRoles = list2(
+  oneOf(
+    "os:admin",
+    "os:operator",
+    "os:reader",
+    "os:etcd:backup",
+    "os:image:verifier",
+    "os:meta:writer",
+    "os:impersonator"
+  )
+);
 
 // src/talos/fields/kubernetes-fields.ts
 var certificateAndKey = object2({
@@ -43275,17 +43336,7 @@ var kubernetesFields = {
   KubeTalosAPIAccessConfig: since(
     "1.14",
     object2({
-      allowedRoles: list2(
-        oneOf(
-          "os:admin",
-          "os:operator",
-          "os:reader",
-          "os:etcd:backup",
-          "os:image:verifier",
-          "os:meta:writer",
-          "os:impersonator"
-        )
-      ),
+      allowedRoles,
       allowedKubernetesNamespaces: list2("string")
     })
   )
@@ -43865,17 +43916,7 @@ var encryption = object2({
 });
 var kubernetesTalosAPIAccess = object2({
   enabled: pointer("bool"),
-  allowedRoles: list2(
-    oneOf(
-      "os:admin",
-      "os:operator",
-      "os:reader",
-      "os:etcd:backup",
-      "os:image:verifier",
-      "os:meta:writer",
-      "os:impersonator"
-    )
-  ),
+  allowedRoles,
   allowedKubernetesNamespaces: list2("string")
 });
 var hostDNS2 = object2({
@@ -44528,7 +44569,11 @@ function childField(parent, step) {
   return parent?.kind === "any" ? parent : void 0;
 }
 
+// src/diff/compare-configs.ts
+init_parse_scalar();
+
 // src/talos/forms/values.ts
+init_parse_scalar();
 function without(map3, ...paths2) {
   const remove = (parent, [step, ...rest]) => mapChildren(parent, (child, key) => {
     if (key !== step) return child;
@@ -44842,6 +44887,7 @@ function isDisabled(config4, component) {
 var isProxyDisabled = (config4) => isDisabled(config4, "kube-proxy");
 
 // src/diff/compare-trees.ts
+init_parse_scalar();
 var comparisons = new SubtreeCache();
 function canonicalText(node3, secrets2 = "values") {
   return secrets2 === "names" ? textsWithReferences.get(node3, secrets2, () => writeText(node3, secrets2)) : writeText(node3, secrets2);
@@ -45771,7 +45817,7 @@ var paths = /* @__PURE__ */ new Map([
 var commandPath = /[\w/.#%+=~-]+/;
 var patternOf = memoize((schemes) => {
   const plain = (schemes.match(/\S+/g) ?? []).map(
-    (scheme2) => `${scheme2.replace(/[.+]/g, "\\$&")}://${(paths.get(scheme2) ?? commandPath).source}`
+    (scheme2) => `${RegExp.escape(scheme2)}://${(paths.get(scheme2) ?? commandPath).source}`
   );
   const reference2 = `${vals}|${bracedOnePassword}|(?<![A-Za-z0-9]\\+?)(?<plain>${plain.join("|")})`;
   return new RegExp(`(?:${reference2})(?:\\|(?<filter>b64dec|quote))?`, "g");
@@ -46550,11 +46596,11 @@ function checkSelector(placed, command2, clusters) {
   const clusterName = slash === -1 ? command2.cluster : selector2.slice(0, slash);
   const candidates = clusterName === void 0 ? clusters : clusters.filter(({ name: name2 }) => name2 === clusterName);
   if (candidates.length === 0) {
-    const at3 = slash === -1 ? { offset, length } : { offset, length: slash };
+    const at2 = slash === -1 ? { offset, length } : { offset, length: slash };
     return {
       code: "node_unknown",
       message: "There is no such cluster",
-      ...at3,
+      ...at2,
       ...suggest(clusterName ?? "", clusters)
     };
   }
@@ -46562,8 +46608,8 @@ function checkSelector(placed, command2, clusters) {
   const names3 = candidates.flatMap(({ nodes: nodes2 }) => nodes2);
   const start = slash + 1;
   const suggestion = command2.name === "join" ? { hint: newNodeHint } : suggest(selector2.slice(start), names3, ["all", "controlplane", "workers"]);
-  const at2 = { offset: offset + start, length: length - start };
-  return { code: "node_unknown", message: "Unknown node", ...at2, ...suggestion };
+  const at = { offset: offset + start, length: length - start };
+  return { code: "node_unknown", message: "Unknown node", ...at, ...suggestion };
 }
 var newNodeHint = "Commit the node's file first. If your settings list their nodes, also run `talos-chatops init` to add this one.";
 function suggest(text2, known, groups4 = []) {
@@ -46785,6 +46831,13 @@ var configCodes = {
     severity: "error",
     when: "the plan has a [dangerous change](../guides/commands.md)",
     fix: "Revert it, or add the `--allow` flag shown in the error."
+  },
+  key_in_use: {
+    isSurprise: false,
+    areas: [],
+    severity: "error",
+    when: "the repository has an older CA than the nodes, or lacks the key that encrypts their Secrets",
+    fix: "[Store the nodes' keys](../guides/rotate-keys.md) in Git or your secret store."
   },
   grants_access: {
     isSurprise: false,
@@ -47776,6 +47829,7 @@ function findSymptom(code) {
   return title === void 0 ? void 0 : { title, path: `troubleshooting.md#${anchor}` };
 }
 function findHelp(code) {
+  if (code === "key_in_use") return { title: "Rotate keys", path: "guides/rotate-keys.md" };
   return findSymptom(code) ?? { title: "Error codes", path: `reference/errors.md#${encodeURIComponent(code)}` };
 }
 
@@ -48046,8 +48100,8 @@ function append(part, piece, seenWrappers) {
   const firstMismatch = part.open.findIndex((wrapper, depth) => piece.wrappers[depth] !== wrapper);
   const sharedDepth = firstMismatch < 0 ? part.open.length : firstMismatch;
   const closing = closingText(part.open.slice(sharedDepth));
-  const opening = piece.wrappers.slice(sharedDepth).map((wrapper) => seenWrappers.has(wrapper) && wrapper.reopen || wrapper.open);
-  const added = closing + opening.join("") + piece.text;
+  const opening2 = piece.wrappers.slice(sharedDepth).map((wrapper) => seenWrappers.has(wrapper) && wrapper.reopen || wrapper.open);
+  const added = closing + opening2.join("") + piece.text;
   return { text: part.text + added, bytes: part.bytes + Buffer.byteLength(added), open: piece.wrappers };
 }
 function fits(part, limits2) {
@@ -48507,9 +48561,9 @@ function createRateLimit() {
     const key = `${repositoryUrl} ${request3.number} ${request3.author.id}`;
     const current = { id: request3.id, at: Date.parse(request3.createdAt), commands: parseRequest(request3).length };
     const windowStart = current.at - limit.minutes * 6e4;
-    const others = (histories.get(key) ?? []).filter(({ id: id2, at: at2 }) => id2 !== current.id && at2 >= windowStart);
+    const others = (histories.get(key) ?? []).filter(({ id: id2, at }) => id2 !== current.id && at >= windowStart);
     histories.set(key, [...others, current]);
-    const earlier = others.filter(({ at: at2 }) => at2 <= current.at).reduce((sum, { commands }) => sum + commands, 0);
+    const earlier = others.filter(({ at }) => at <= current.at).reduce((sum, { commands }) => sum + commands, 0);
     if (earlier > limit.commands) return "beyond";
     return earlier + current.commands > limit.commands ? "reaches" : "within";
   };
@@ -55920,9 +55974,9 @@ async function listen(server, { host, port }) {
   const address4 = server.address();
   return typeof address4 === "object" && address4 !== null ? address4.port : port;
 }
-async function finishesWithin(ms, work, { sleep: sleep2 }) {
+async function finishesWithin(ms, work, { sleep }) {
   const done = new AbortController();
-  const timeout = sleep2(ms, done.signal).then(
+  const timeout = sleep(ms, done.signal).then(
     () => false,
     () => false
   );
@@ -55991,8 +56045,7 @@ function wrap(logger, redactor) {
 }
 function createLineRedactor(secrets2) {
   const longestFirst = [...new Set(secrets2.flatMap(formsOf))].toSorted((a, b) => b.length - a.length);
-  const escapeRegExp2 = (text2) => text2.replace(/[^\w\s]/g, "\\$&");
-  const pattern = new RegExp([...longestFirst.map(escapeRegExp2), tokenPattern.source].join("|"), "g");
+  const pattern = new RegExp([...longestFirst.map(RegExp.escape), tokenPattern.source].join("|"), "g");
   return (line) => line.replace(pattern, "***");
 }
 var minKeyLineLength = 16;
