@@ -1,7 +1,7 @@
 /**
  * miroir replicates volumes with DRBD. Each node's agent reports on its own replica in `status.perNode`, and that entry
  * stays as it is while the agent or the node is down. `status.phase` only notices this after ten minutes.
- * Paths refer to home-operations/miroir 0.11.22, whose types are in api/v1alpha1/miroirvolume_types.go.
+ * Paths refer to home-operations/miroir 0.12.17, whose types are in api/v1alpha1/miroirvolume_types.go.
  */
 import * as z from "zod/mini";
 import { plural, shortList } from "../../shared/plain-text.ts";
@@ -45,7 +45,7 @@ const reportSchema = z.object({
 
 const volumeSchema = z.object({
   metadata: z.object({ name: z.string(), deletionTimestamp: text }),
-  // `spec.drbd` has the peers' shared secret. Parsing drops it.
+  // `spec.drbd` can have the peers' shared secret. Parsing drops it.
   spec: z.object({
     quorumPolicy: z.optional(z.enum(["freeze", "last-man-standing"])),
     replicas: z.array(z.object({ node: z.string(), diskless: flag, backend: text, pool: text })),
@@ -76,6 +76,8 @@ interface Replica {
   readonly report: Report;
   /** Set if the report may be outdated. */
   readonly staleness: Staleness | undefined;
+  /** The report is so recent that its agent may be running, even if it isn't ready. */
+  readonly hasJustReported: boolean;
 }
 
 async function readMiroir(source: StorageSource): Promise<StorageState | undefined> {
@@ -127,9 +129,17 @@ function listReplicas({ spec, status }: MiroirVolume, miroir: Miroir): readonly 
   return spec.replicas.map(({ node, diskless = false, pool }) => {
     const report = status.perNode?.[node] ?? {};
     const folder = miroir.poolsByNode.get(node)?.find(({ name }) => name === (pool || "default"))?.loopfile?.baseDir;
-    return { node, isTieBreaker: diskless, folder, report, staleness: findStaleness(node, report, miroir) };
+    const staleness = findStaleness(node, report, miroir);
+    const hasJustReported = miroir.now !== undefined && miroir.now - Date.parse(report.lastProbedAt ?? "") < settleMs;
+    return { node, isTieBreaker: diskless, folder, report, staleness, hasJustReported };
   });
 }
+
+/**
+ * A starting agent reports, but stays unready for up to two minutes while a replica is disconnected or syncing. Its
+ * readiness probe adds a delay. See `StartupSettleTimeout` in internal/agent/startupgate.go.
+ */
+const settleMs = 150_000;
 
 /** A healthy agent stamps its reports every five minutes. See `StaleProbeThreshold` in internal/agent/reconciler.go. */
 const maxAgeMs = 600_000;
@@ -199,7 +209,7 @@ function describeSingle(id: string, { node, folder }: Replica): Volume {
 
 /**
  * With the `freeze` policy, a volume needs two of its three votes. At most one of them is a tie-breaker's, so two
- * votes always include a copy of the data. See docs/replication.md.
+ * votes always include a copy of the data. See docs/src/content/docs/replication.md.
  */
 function describeReplicated({ metadata, spec, status }: MiroirVolume, replicas: readonly Replica[]): StorageState {
   const id = metadata.name;
@@ -216,7 +226,7 @@ function describeReplicated({ metadata, spec, status }: MiroirVolume, replicas: 
     const votesWhileSyncing = needsQuorum && report.connected && report.diskState === "Inconsistent";
     return { node, folder, state: votesWhileSyncing ? "unconfirmed" : state };
   };
-  // A split brain and a failed disk both need the user. See docs/replication.md and docs/resilience.md.
+  // A split brain and a failed disk both need the user. See replication.md and resilience.md in the docs.
   const recovering = isLost || hasSplitBrain(replicas) ? [] : lacking.filter(({ report }) => !report.diskFailed);
   const volume: Volume = {
     id,
@@ -261,7 +271,7 @@ function judgeReplica(replica: Replica, replicas: readonly Replica[]): Copy["sta
  * Checks that a replica hasn't missed any writes. One that is cut off from its peers can still call itself UpToDate.
  *
  * A report doesn't say which peer is disconnected (see `diskfulPeersConnected`). If a peer is down or behind, that
- * peer explains it, unless it was last seen writing.
+ * peer explains it, unless it was last seen writing. A peer that has just reported the same disconnection isn't down.
  */
 function isInTouch(replica: Replica, replicas: readonly Replica[]): boolean {
   if (replica.report.connected) return true;
@@ -270,7 +280,9 @@ function isInTouch(replica: Replica, replicas: readonly Replica[]): boolean {
   const isWriting = ({ report }: Replica) => report.primarySince !== undefined;
   if (isWriting(replica)) return !peers.some((peer) => isWriting(peer) && peer.staleness === undefined);
 
-  const absent = peers.filter((peer) => !peer.isTieBreaker && !isUpToDate(peer));
+  const isCutOff = ({ report, hasJustReported }: Replica) =>
+    hasJustReported && report.diskState === "UpToDate" && !report.connected;
+  const absent = peers.filter((peer) => !peer.isTieBreaker && !isUpToDate(peer) && !isCutOff(peer));
   return absent.length > 0 && !absent.some((peer) => isWriting(peer) && peer.staleness !== undefined);
 }
 

@@ -45,6 +45,13 @@ const probedAgo =
 const noStamp = report("m3", { lastProbedAt: undefined });
 const writing = { primarySince: "2026-11-02T00:00:00Z" };
 const apart = { connected: false };
+const apartAndUnready =
+  (ageMs: number): Arrange =>
+  (miroir, world) => {
+    miroir.stoppedAgents.add("m3");
+    miroir.overrides.set("m2", apart);
+    miroir.overrides.set("m3", { ...apart, lastProbedAt: new Date(world.time.now() - ageMs).toISOString() });
+  };
 const tied = { tieBreaker: "m1" };
 const outdated = "m2 last-copy, m2 outdated";
 const both = "m2 last-copy, m3 last-copy";
@@ -75,6 +82,15 @@ describe("readStorage() with miroir", () => {
     ["a disk that may be current", "m2 last-copy", {}, report("m3", { diskState: "Consistent" })],
     ["a partition", both, {}, report("m2", apart), report("m3", apart)],
     ["a partition with a writer", "m2 last-copy", {}, report("m2", { ...apart, ...writing }), report("m3", apart)],
+    ["a partition that keeps a starting agent unready", `${outdated}, m3 last-copy`, {}, apartAndUnready(120_000)],
+    [
+      "a partition that keeps a starting agent unready, while the tie-breaker writes",
+      `m1 last-copy, m1 outdated, ${outdated}, m3 last-copy`,
+      tied,
+      apartAndUnready(120_000),
+      report("m1", { ...apart, ...writing }),
+    ],
+    ["a node that was disconnected before it went silent", outdated, {}, apartAndUnready(180_000)],
     ["a writer that has gone silent", `${outdated}, m3 last-copy`, {}, report("m3", writing), powerOff("m3")],
     ["a split brain", both, {}, report("m3", { splitBrain: true })],
     ["a deleted volume", "", {}, resync, edit("metadata.deletionTimestamp", "2026-11-02T00:00:00Z")],

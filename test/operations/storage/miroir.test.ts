@@ -14,6 +14,8 @@ async function clusterWithMiroir(layout: MiroirLayout = { tieBreaker: "m1" }) {
 describe("`reboot all` with miroir", () => {
   it.each<[string, Partial<Miroir>]>([
     ["each resync", { resyncMs: 15 * minute }],
+    ["each resync of an older release, whose agents are ready at once", { resyncMs: 15 * minute, settleMs: 0 }],
+    ["each agent that stays unready during its resync", { resyncMs: 100_000 }],
     ["each agent's first report, although the old one says UpToDate", { startMs: 4 * minute }],
   ])("waits for %s", async (_, timing) => {
     const { world, miroir, operate } = await clusterWithMiroir();

@@ -1,6 +1,6 @@
 /**
- * miroir 0.11.22 with one volume. Each agent reports on its own replica, and its report stays while it is down.
- * The rules are from internal/agent/reconciler.go and docs/replication.md.
+ * miroir 0.12.17 with one volume. Each agent reports on its own replica, and its report stays while it is down.
+ * The rules are from reconciler.go and startupgate.go in internal/agent, and from the replication guide.
  */
 import {
   type Disruption,
@@ -28,6 +28,8 @@ export class Miroir implements StorageSystem {
   /** How long after its node's start an agent first reports, and DRBD connects. */
   startMs = 10_000;
   resyncMs = 20_000;
+  /** How long a starting agent stays unready at most, while its replica isn't current. It is 0 in 0.11.22. */
+  settleMs = 120_000;
   /** The nodes whose agent has crashed. DRBD keeps running. */
   readonly stoppedAgents = new Set<string>();
   readonly failedDisks = new Set<string>();
@@ -143,11 +145,23 @@ export class Miroir implements StorageSystem {
 
   #agent(node: string) {
     const labels = { "app.kubernetes.io/name": "miroir", "app.kubernetes.io/component": "agent" };
-    const lastTransitionTime = timestamp(this.#world.at(node).bootTime * 1000);
+    const readyAt = this.#readyAt(node);
+    const isReady = this.#hasAgent(node) && this.#world.time.now() >= readyAt;
+    const lastTransitionTime = timestamp(isReady ? readyAt : this.#world.at(node).bootTime * 1000);
     return {
       metadata: { namespace: "miroir-system", name: `miroir-agent-${node}`, labels },
       spec: { nodeName: node },
-      status: { conditions: [{ type: "Ready", status: this.#hasAgent(node) ? "True" : "False", lastTransitionTime }] },
+      status: { conditions: [{ type: "Ready", status: isReady ? "True" : "False", lastTransitionTime }] },
     };
+  }
+
+  #readyAt(node: string): number {
+    const bootedAt = this.#world.at(node).bootTime * 1000;
+    const { connectsAt = 0, currentAt = 0 } = this.#started.get(node) ?? {};
+    // Once an agent is ready, a later resync doesn't change that.
+    if (connectsAt === 0 || this.#nodes.length === 1) return bootedAt;
+
+    const settlesAt = this.#dataNodes.includes(node) ? currentAt : connectsAt;
+    return Math.min(settlesAt, connectsAt - this.startMs + this.settleMs);
   }
 }

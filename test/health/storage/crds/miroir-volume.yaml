@@ -1,4 +1,4 @@
-# The names and types of the fields that our stand-in uses, from home-operations/miroir 0.11.22
+# The names and types of the fields that our stand-in uses, from home-operations/miroir 0.12.17
 # (config/crd/bases/miroir.home-operations.com_miroirvolumes.yaml), which is licensed under AGPL-3.0.
 apiVersion: miroir.home-operations.com/v1alpha1
 kind: MiroirVolume
