@@ -1,7 +1,7 @@
 /**
  * OpenEBS Mayastor writes to a volume's replicas through its *target*, which only exists while the volume is published
- * to a node. Only the REST API has their states. Paths refer to mayastor-control-plane v2.7.1, and those in chart/ to
- * mayastor-extensions 5c0033a. The API is described in control-plane/rest/openapi-specs/v0_api_spec.yaml.
+ * to a node. Only the REST API has their states. Paths refer to mayastor-control-plane v2.12.2, and those in chart/
+ * to mayastor-extensions v2.12.2. The API is described in control-plane/rest/openapi-specs/v0_api_spec.yaml.
  */
 
 import * as z from "zod/mini";
@@ -81,7 +81,7 @@ const replicaSchema = z.object({
   /** The target's view: `Online` if the replica is current, and `Degraded` during its rebuild. */
   "child-status": text,
   "child-status-reason": text,
-  /** Whether the last target left the replica current. It is newer than v2.7: see openebs/mayastor#2043. */
+  /** Whether the last target left the replica current. Missing before v2.9, and with `--no-volume-health`. */
   healthy: z.optional(z.boolean()),
 });
 
@@ -89,7 +89,7 @@ const volumeSchema = z.object({
   spec: z.object({
     uuid: nameSchema,
     num_replicas: z.number(),
-    status: z.enum(["Creating", "Created", "Deleting", "Deleted"]),
+    status: z.enum(["Creating", "Created", "Deleting", "Purging", "Deleted"]),
     policy: z.object({ self_heal: z.boolean() }),
     target: z.optional(z.object({})),
   }),
@@ -97,6 +97,8 @@ const volumeSchema = z.object({
     status: z.string(),
     target: z.optional(z.object({ node: nameSchema, state: z.string() })),
     replica_topology: z.record(z.string(), replicaSchema),
+    /** How many replicas are current, and how many of them the next target would start with. Missing like `healthy`. */
+    health: z.optional(z.object({ healthyReplicas: z.number(), cleanReplicas: z.number() })),
   }),
 });
 const pageSchema = z.object({ entries: z.array(volumeSchema), next_token: z.nullish(z.number()) });
@@ -117,7 +119,7 @@ async function listVolumes(server: SystemPod, source: StorageSource): Promise<re
   return [...new Map(pages.flat().map((volume) => [volume.spec.uuid, volume])).values()];
 }
 
-/** With TLS, the pod doesn't declare this port. See api-rest-deployment.yaml in mayastor-extensions 108d1991. */
+/** With TLS, the pod doesn't declare this port. See chart/templates/mayastor/apis/api-rest-deployment.yaml. */
 const plainPort = 8081;
 const tlsPort = 8080;
 
@@ -186,6 +188,18 @@ const idOf = ({ spec }: MayastorVolume) => `pvc-${spec.uuid}`;
 
 const isServed = ({ state }: MayastorVolume) => state.target?.state === "Online" || state.target?.state === "Degraded";
 
+/**
+ * Checks whether a published volume is about to start again with only one of its replicas.
+ *
+ * A target that has crashed may have written to only some of them. Its successor picks any current one, and rebuilds
+ * the others from it. See `healthy_volume_replicas` in control-plane/agents/src/bin/core/volume/scheduling.rs.
+ */
+function awaitsRebuild(volume: MayastorVolume): boolean {
+  const { health } = volume.state;
+  const hasLostTarget = volume.spec.target !== undefined && !isServed(volume);
+  return hasLostTarget && health !== undefined && health.cleanReplicas < health.healthyReplicas;
+}
+
 const listHealthy = (copies: readonly Copy[]) => copies.flatMap(({ node, state }) => (state === "healthy" ? node : []));
 
 /** @param before the volume in the operation's previous reading */
@@ -200,7 +214,9 @@ function describeVolume(object: MayastorVolume, engines: Engines, before: Volume
   const isUnrated = !spec.target && known === undefined && reported.every(({ healthy }) => healthy === undefined);
   const isSingle = spec.num_replicas <= 1 || isUnrated;
   const missing = spec.num_replicas - listHealthy(replicas).length;
-  const recoversOn = missing > 0 ? findRecoveries(object, replicas, engines) : [];
+  const upcoming = awaitsRebuild(object) ? listHealthy(replicas) : [];
+  // Only a whole volume waits for its next target, so that the node of a missing replica can still be repaired.
+  const recoversOn = missing > 0 ? findRecoveries(object, replicas, engines) : upcoming;
 
   // A rebuild runs in the target, and starts again if the target moves.
   const targetNode = isServed(object) && recoversOn.length > 0 ? state.target?.node : undefined;
@@ -295,7 +311,8 @@ function summarize(volume: MayastorVolume, replicas: readonly Copy[], isUnrated:
   const unconfirmed = replicas.flatMap(({ node, state }) => (state === "unconfirmed" ? node : []));
   const doubt = unconfirmed.length === 0 ? "" : `, and Mayastor can't confirm the data on ${shortList(unconfirmed, 5)}`;
   const title = spec.target ? id : `${id} is unpublished, and`;
-  return `${title} has ${healthy.length} of ${spec.num_replicas} healthy replicas${places}${doubt}`;
+  const restart = awaitsRebuild(volume) ? ", but has lost its target, and the next one will only keep one replica" : "";
+  return `${title} has ${healthy.length} of ${spec.num_replicas} healthy replicas${places}${doubt}${restart}`;
 }
 
 function chooseAdvice({ spec }: MayastorVolume): string {

@@ -24,6 +24,7 @@ const set = (fields: Partial<Mayastor>) => (mayastor: Mayastor) => Object.assign
 const three = set({ wanted: 3, replicas: ["m1", "m2", "m3"] });
 const unpublished = set({ target: undefined });
 const unrated = set({ target: undefined, reportsHealth: false });
+const lostTarget = set({ target: "w1", hasLostTarget: true });
 const allUnreadable = "m1 unreadable, m2 unreadable, m3 unreadable, w1 unreadable";
 
 const cases: readonly [string, Change | undefined, string][] = [
@@ -43,7 +44,22 @@ const cases: readonly [string, Change | undefined, string][] = [
     (one) => one.pods.brokenAgents.add("m3"),
     "m2 last-copy, m2 outdated",
   ],
-  ["a target that is unreachable", editAnswer("entries.0.state.target", undefined), ""],
+  ["a target that is unreachable", editAnswer("entries.0.state.target", undefined), "m2 recovering, m3 recovering"],
+  ["a target that has crashed", lostTarget, "m2 recovering, m3 recovering"],
+  ["a crashed target of a last copy", (one) => lostTarget(one).full.add("m3"), "m2 last-copy"],
+  ["a crashed target of a single copy", (one) => set({ wanted: 1, replicas: ["m2"] })(lostTarget(one)), ""],
+  ["a target that crashed before the volume was unpublished", (one) => unpublished(lostTarget(one)), ""],
+  [
+    "a target that has shut down cleanly",
+    (one, world) => editAnswer("entries.0.state.health.cleanReplicas", 2)(lostTarget(one), world),
+    "",
+  ],
+  [
+    "a crashed target in an older release",
+    (one) => set({ reportsHealth: false })(lostTarget(one)),
+    "m2 last-copy, m3 last-copy",
+  ],
+  ["a volume that is being purged", editAnswer("entries.0.spec.status", "Purging"), ""],
   ["a whole etcd", (one) => one.addEtcd(["m1", "m2", "w1"]), ""],
   ["an etcd that lacks a member", (one) => one.addEtcd(["m1", "w1"]), "m1 last-copy, w1 last-copy"],
   ["an API with TLS", (one) => Object.assign(one.pods, { ports: [8080] }), ""],
@@ -69,6 +85,12 @@ describe("readStorage() with Mayastor", () => {
     );
 
     expect(await holdsIn(world)).toBe("m2 outdated");
+  });
+
+  it("says why the healthy replicas of a crashed target hold their nodes", async () => {
+    const { holds } = askStorage(await readWorld(start(lostTarget).world), [{ node: "m2" }]);
+
+    expect(holds).toMatchObject([{ mayClear: true, evidence: expect.stringContaining("has lost its target") }]);
   });
 
   it("finds a volume that a deletion has moved to an earlier page", async () => {
@@ -109,7 +131,7 @@ describe("Mayastor", () => {
   );
   const isValid = new Ajv({ strict: false }).compile({ ...document, $ref: "#/components/schemas/Volumes" });
 
-  it("answers as the OpenAPI document of v2.7.1 describes", () => {
+  it("answers as the OpenAPI document of v2.12.2 describes", () => {
     const answers = cases.map(([, change]) => start(change).mayastor.listVolumes(0, 1));
 
     expect(answers.filter((answer) => !isValid(answer))).toEqual([]);

@@ -1,4 +1,4 @@
-/** Mayastor v2.7.1 with volumes that are all alike. A test validates the answers against `mayastor-openapi.json`. */
+/** Mayastor v2.12.2 with volumes that are all alike. A test validates the answers against `mayastor-openapi.json`. */
 import { refusal, StoragePods } from "./storage-pods.ts";
 import type { World } from "./world.ts";
 
@@ -13,8 +13,10 @@ export class Mayastor {
   replicas: readonly string[] = ["m2", "m3"];
   /** The node of the target. Undefined if the volumes are unpublished. */
   target: string | undefined = "m2";
-  /** Releases after v2.7 say which replicas the last target has left current. */
+  /** Releases since v2.9 say which replicas the last target has left current. */
   reportsHealth = true;
+  /** The last target has crashed, and no other has started since. */
+  hasLostTarget = false;
   rebuildMs = 10 * 60_000;
   /** The nodes whose replica has failed for good, because its pool is full. */
   readonly full = new Set<string>();
@@ -60,6 +62,7 @@ export class Mayastor {
 
   #isUp = (node: string) => this.pods.upMs(node) >= 0;
   #isCurrent = (node: string) => !this.full.has(node) && (this.#currentAt.get(node) ?? 0) <= this.#world.time.now();
+  #isServed = () => this.target !== undefined && !this.hasLostTarget;
 
   #follow(): void {
     if (this.target === undefined || this.wanted === 1) return;
@@ -89,9 +92,26 @@ export class Mayastor {
     const spec = { ...common, num_replicas: wanted, status: "Created", policy: { self_heal: true }, thin: false };
     const nexus = { ...common, node, state: status, children: [], deviceUri: "", rebuilds: 0, protocol: "nvmf" };
     const topology = Object.fromEntries(this.replicas.map((node, index) => [uuidOf(index), this.#replica(node)]));
+    const health = this.reportsHealth ? this.#health(current.length) : undefined;
+    const served = this.hasLostTarget ? { status: "Degraded" } : { status, target: node && nexus };
     return {
-      spec: { ...spec, num_snapshots: 0, target: node && { node, protocol: "nvmf" } },
-      state: { ...common, status, target: node && nexus, replica_topology: topology },
+      spec: { ...spec, num_snapshots: 0, encrypted: false, target: node && { node, protocol: "nvmf" } },
+      state: { ...common, ...served, replica_topology: topology, health },
+    };
+  }
+
+  /** A running target hasn't shut down cleanly either. See `volume_state_with_replicas`. */
+  #health(online: number) {
+    const isClean = this.target === undefined && !this.hasLostTarget;
+    const healthy = this.replicas.filter(this.#isCurrent).length;
+    return {
+      cleanShutdown: isClean,
+      healthyReplicas: healthy,
+      cleanReplicas: isClean ? healthy : Math.min(healthy, 1),
+      onlineHealthyReplicas: online,
+      onlineCleanReplicas: isClean ? online : Math.min(online, 1),
+      liveHealthyReplicas: this.#isServed() ? online : 0,
+      allHealthyReplicasClean: isClean,
     };
   }
 
@@ -102,8 +122,8 @@ export class Mayastor {
     return {
       node,
       state: this.#isUp(node) ? "Online" : "Unknown",
-      "child-status": this.target && childStatus,
-      "child-status-reason": this.target && this.full.has(node) ? "OutOfSpace" : undefined,
+      "child-status": this.#isServed() ? childStatus : undefined,
+      "child-status-reason": this.#isServed() && this.full.has(node) ? "OutOfSpace" : undefined,
       healthy: this.reportsHealth ? isCurrent : undefined,
     };
   }
