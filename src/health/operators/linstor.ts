@@ -1,7 +1,7 @@
 /**
  * LINSTOR replicates with DRBD, which resyncs a node's copies after the node is Ready. Only the controller's REST API
- * has their states. Java classes and docs/rest_v1_openapi.yaml refer to linstor-server 3e9306a9 (after v1.34.0-rc.1),
- * and other paths to piraeus-operator 0ef3228 (after v2.6.0).
+ * has their states. Java classes and docs/rest_v1_openapi.yaml refer to linstor-server v1.36.0, and other paths to
+ * piraeus-operator v2.12.1.
  */
 
 import * as z from "zod/mini";
@@ -28,7 +28,8 @@ export const linstor: Operator = {
     read: readLinstor,
     // DRBD runs in the kernel, and a drain leaves the satellites' DaemonSets alone.
     servesCopies: () => false,
-    podName: /^linstor-satellite\.|\/linstor-satellite$/,
+    // A dot or a dash precedes the node's name. See api/v1/linstorsatellite_types.go.
+    podName: /^linstor-satellite[.-]|\/linstor-satellite$/,
     // The default folder of a file pool. Other pools are on block devices. See api/v1/storagepool.go.
     copyFolder: /^\/var\/lib\/linstor-pools\/[^/]+$/,
     recoverySeconds: 3600,
@@ -62,7 +63,10 @@ const resourceSchema = z.object({
   layer_object: z.object({
     type: z.string(),
     drbd: z.nullish(
-      z.object({ connections: z.nullish(z.record(z.string(), z.object({ connected: z.boolean(), message: text }))) }),
+      z.object({
+        flags: z.nullish(z.array(z.string())),
+        connections: z.nullish(z.record(z.string(), z.object({ connected: z.boolean(), message: text }))),
+      }),
     ),
   }),
   volumes: z.nullish(
@@ -174,7 +178,7 @@ function describeLocal(id: string, members: readonly Member[]): StorageState {
 
 function describeReplicated(id: string, members: readonly Member[]): StorageState {
   const disks = members.filter(({ hasDisk }) => hasDisk);
-  const voters = listVoters(members);
+  const quorums = listQuorums(members);
   const healthy = disks.filter((disk) => isUpToDate(disk) && hasLatestWrites(disk, members));
   const missing = disks.filter((disk) => !healthy.includes(disk));
   const stateOf = (disk: Member): Copy["state"] => {
@@ -182,6 +186,7 @@ function describeReplicated(id: string, members: readonly Member[]): StorageStat
     return mayBeCurrent(disk) ? "unconfirmed" : "failed";
   };
 
+  const voters = quorums.flatMap((quorum) => quorum.voters);
   const silent = [...new Set([...disks, ...voters])].filter(({ isReported, isNodeUp }) => isNodeUp && !isReported);
   const hint = "To see why, run `kubectl linstor node list`.";
   const isSingle = disks.length === 1;
@@ -199,12 +204,13 @@ function describeReplicated(id: string, members: readonly Member[]): StorageStat
 
   const isOutage = disks.length > 0 && !disks.some(mayBeCurrent) && !disks.some(({ isStarting }) => isStarting);
   const faults = listFaults(volume, missing.length, isOutage);
-  if (voters.length === 0) return { volumes: [volume], faults };
+  const votes = quorums.map((quorum) => describeQuorum(volume, quorum, healthy));
+  const [allVotes] = votes;
+  if (allVotes === undefined) return { volumes: [volume], faults };
 
-  const quorum = describeQuorum(volume, voters, healthy);
-  const absent = quorum.copies.filter(({ state }) => state !== "healthy").length;
+  const absent = allVotes.copies.filter(({ state }) => state !== "healthy").length;
   // A lost copy already explains its lost vote.
-  return { volumes: [volume, quorum], faults: missing.length > 0 ? faults : listFaults(quorum, absent, false) };
+  return { volumes: [volume, ...votes], faults: missing.length > 0 ? faults : listFaults(allVotes, absent, false) };
 }
 
 function listFaults(volume: Volume, count: number, isOutage: boolean): readonly StorageFault[] {
@@ -224,7 +230,7 @@ function isUpToDate({ resource, isReported }: Member): boolean {
   return isReported && !isReceiving && diskStatesOf(resource).every((state) => state === "UpToDate");
 }
 
-/** The states of a disk that is known to lack data. A resync adds its progress: see `DrbdVolume.diskStateInfo`. */
+/** The states of a disk that is known to lack data. A resync may add its progress: see `DrbdVolume.diskStateInfo`. */
 const lackingState = /^(Inconsistent|Outdated|Diskless|Failed|Detaching|SyncTarget)/;
 
 function mayBeCurrent({ resource, isReported }: Member): boolean {
@@ -242,8 +248,9 @@ function hasLatestWrites(disk: Member, members: readonly Member[]): boolean {
   const writers = members.filter(({ resource, isReported }) => isReported && resource.state?.in_use);
   if (writers.length > 0) return writers.every(reaches);
 
-  const voters = listVoters(members);
-  const hasQuorum = voters.filter(reaches).length > voters.length / 2;
+  const quorums = listQuorums(members);
+  const hasQuorum =
+    quorums.length > 0 && quorums.every(({ voters }) => voters.filter(reaches).length > voters.length / 2);
   return hasQuorum || members.filter((other) => other.hasDisk && mayBeCurrent(other)).every(reaches);
 }
 
@@ -271,8 +278,33 @@ function listRecovering(missing: readonly Member[], members: readonly Member[]):
   return missing.filter((one) => one.isNodeUp && (one.isStarting || !isStuck(one))).map(({ node }) => node);
 }
 
+/** One way in which DRBD may count a volume's votes. */
+interface Quorum {
+  readonly name: string;
+  readonly voters: readonly Member[];
+}
+
 /**
- * Lists the members that count for DRBD's quorum. Diskless members only break a tie between disks.
+ * Lists the quorums that a volume has to keep, starting with that of all voters.
+ *
+ * Since v1.34, a diskless member that was only added to reach the volume is a client. It has no vote from DRBD 9.3.1
+ * on, but has one before: see `ConfFileBuilder.drbdVersionSupportsTiebreaker`. The answer lacks DRBD's version.
+ */
+function listQuorums(members: readonly Member[]): readonly Quorum[] {
+  const voters = listVoters(members);
+  if (voters.length === 0) return [];
+
+  const quorum = { name: "quorum", voters };
+  if (!voters.some(isClient)) return [quorum];
+  return [quorum, { name: "quorum without clients", voters: voters.filter((voter) => !isClient(voter)) }];
+}
+
+function isClient({ hasDisk, resource }: Member): boolean {
+  return !hasDisk && resource.layer_object.drbd?.flags?.includes("CLIENT") === true;
+}
+
+/**
+ * Lists the members that may count for DRBD's quorum. Diskless members only break a tie between disks.
  * LINSTOR enables the quorum for three disks, or for two and a diskless member: see `CtrlRscAutoQuorumHelper`.
  */
 function listVoters(members: readonly Member[]): readonly Member[] {
@@ -283,7 +315,7 @@ function listVoters(members: readonly Member[]): readonly Member[] {
 }
 
 /** A volume that loses its quorum stops serving, even with a healthy copy. */
-function describeQuorum(volume: Volume, voters: readonly Member[], healthy: readonly Member[]): Volume {
+function describeQuorum(volume: Volume, { name, voters }: Quorum, healthy: readonly Member[]): Volume {
   const present = voters.filter((voter) => voter.isReported && healthy.some((disk) => areConnected(voter, disk)));
   const absent = voters.filter((voter) => !present.includes(voter));
   const stateOf = (voter: Member): Copy["state"] => {
@@ -294,8 +326,8 @@ function describeQuorum(volume: Volume, voters: readonly Member[], healthy: read
   const neededCopies = Math.floor(voters.length / 2) + 1;
   return {
     ...volume,
-    id: `${volume.id} quorum`,
-    summary: `${volume.id} needs ${neededCopies} of ${voters.length} nodes for its quorum, and has ${present.length}${placesOf(present)}`,
+    id: `${volume.id} ${name}`,
+    summary: `${volume.id} needs ${neededCopies} of ${voters.length} nodes for its ${name}, and has ${present.length}${placesOf(present)}`,
     copies: voters.map((voter) => ({ node: voter.node, state: stateOf(voter) })),
     neededCopies,
     recoversOn: listRecovering(absent, voters),

@@ -1,18 +1,22 @@
+import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
+import { linstor } from "../../../src/health/operators/linstor.ts";
 import { askStorage } from "../../../src/health/storage/ask-storage.ts";
 import { drbdSecret, Linstor } from "../../support/world/linstor.ts";
-import { World } from "../../support/world/world.ts";
+import { threeAndOne, World, type WorldOptions } from "../../support/world/world.ts";
 import { holdsIn, readWorld, withField } from "./read-world.ts";
 
+type Nodes = WorldOptions["nodes"];
+
 /** The volume has disks on m2 and m3, and a tie-breaker on m1. */
-function start(change: (linstor: Linstor, world: World) => unknown = () => undefined) {
-  const world = new World();
+function start(change: (one: Linstor, world: World) => unknown = () => undefined, nodes?: Nodes) {
+  const world = new World({ nodes });
   change(new Linstor(world), world);
   return world;
 }
 
-const editAnswer = (path: string, value: unknown) => (linstor: Linstor, world: World) => {
-  const answer = withField(linstor.listResources(), path.split("."), value);
+const editAnswer = (path: string, value: unknown) => (one: Linstor, world: World) => {
+  const answer = withField(one.listResources(), path.split("."), value);
   world.answersOfPods = () => answer;
 };
 const threeDisks = { disks: ["m1", "m2", "m3"], diskless: [] };
@@ -23,13 +27,25 @@ describe("readStorage() with LINSTOR", () => {
     ["a healthy volume", undefined, ""],
     ["a resync", (one) => one.resync("m3"), "m2 last-copy"],
     ["a resync of a third copy", (one) => Object.assign(one, threeDisks).resync("m3"), "m1 recovering, m2 recovering"],
+    ["a resync in the disk's state", (one) => one.diskStates.set("m3", "SyncTarget(41.07%)"), "m2 last-copy"],
     ["a failed disk", (one) => one.diskStates.set("m3", "Diskless"), "m2 last-copy"],
     ["an unknown disk state", (one) => one.diskStates.set("m3", "Novel"), "m2 last-copy"],
     ["a single copy", (one) => Object.assign(one, { disks: ["m2"] }), ""],
     ["a volume without DRBD", (one) => Object.assign(one, { disks: ["m2"], diskless: [], hasDrbd: false }), ""],
     ["a lost tie-breaker", (one) => one.isolated.set("m1", "Connecting"), "m2 last-copy, m3 last-copy"],
+    ["a client beside the tie-breaker", (one) => Object.assign(one, { clients: ["w1"] }), ""],
     [
-      "a lost client of three disks",
+      "a client instead of a tie-breaker",
+      (one) => Object.assign(one, { diskless: [], clients: ["w1"] }),
+      "m2 last-copy, m3 last-copy",
+    ],
+    [
+      "a lost client, which has a vote with an older DRBD",
+      (one) => Object.assign(one, { clients: ["w1"] }).isolated.set("w1", "Connecting"),
+      "m1 last-copy, m2 last-copy, m3 last-copy",
+    ],
+    [
+      "a lost diskless node of three disks",
       (one) => Object.assign(one, { ...threeDisks, diskless: ["w1"] }).isolated.set("w1", "StandAlone"),
       "",
     ],
@@ -93,6 +109,51 @@ describe("readStorage() with LINSTOR", () => {
     expect(holds[0]?.evidence).toBe("pvc-1 needs 2 of 3 nodes for its quorum, and has 3, on m2, m3, m1");
   });
 
+  it("doesn't let clients stand in for a lost tie-breaker", async () => {
+    const world = start(
+      (one) => Object.assign(one, { clients: ["w1", "w2"] }).isolated.set("m1", "StandAlone"),
+      [...threeAndOne, { name: "w2", role: "worker" }],
+    );
+
+    expect(askStorage(await readWorld(world), [{ node: "m2" }]).holds).toMatchObject([
+      { evidence: "pvc-1 needs 2 of 3 nodes for its quorum without clients, and has 2, on m2, m3", kind: "last-copy" },
+    ]);
+  });
+
+  it("doesn't trust a disk that only reaches clients", async () => {
+    const world = start(
+      (one, world) => {
+        one.clients = ["w1", "w2"];
+        const sideOf = (node: string) => ["m1", "m2"].includes(node);
+        const answer = one.listResources();
+        for (const { node_name, layer_object } of answer) {
+          for (const [peer, connection] of Object.entries(layer_object.drbd?.connections ?? {}))
+            connection.connected = sideOf(peer) === sideOf(node_name);
+        }
+        world.answersOfPods = () => answer;
+      },
+      [...threeAndOne, { name: "w2", role: "worker" }],
+    );
+
+    const { holds } = askStorage(await readWorld(world), [{ node: "m2" }]);
+    expect(holds[0]?.evidence).toBe(
+      "pvc-1 has 0 of 2 up-to-date replicas, and LINSTOR can't confirm the data on m2, m3",
+    );
+  });
+
+  it("waits while the controller fails for a satellite that it has just lost", async () => {
+    const world = start();
+    await world.time.elapse(2_000);
+    world.goDown(world.at("m3"), "off");
+
+    const { verdict, holds } = askStorage(await readWorld(world), [{ node: "m2" }]);
+    expect([verdict, holds[0]?.mayClear]).toEqual(["unknown", true]);
+  });
+
+  it.each(["linstor-satellite.m2-x7k2p", "linstor-satellite-m2-x7k2p"])("recognizes the pod %s", (name) => {
+    expect(name).toMatch(linstor.storage?.podName ?? /^$/);
+  });
+
   it.each([
     [{}, "yes"],
     [{ disks: ["m2"] }, "no"],
@@ -108,6 +169,7 @@ describe("readStorage() with LINSTOR", () => {
       "client certificate",
       (one) => Object.assign(Object.assign(one, { requiresCertificate: true }).pods, { ports: [3370, 3371] }),
     ],
+    ["status 302", (one) => Object.assign(one, { requiresToken: true })],
     ["doesn't run in this cluster", (one) => one.pods.remove("linstor-controller")],
   ])("gives the reason '%s', and offers a check", async (reason, change) => {
     const { verdict, holds } = askStorage(await readWorld(start(change)), [{ node: "m2" }]);
@@ -129,5 +191,47 @@ describe("readStorage() with LINSTOR", () => {
     const world = start((one) => one.diskStates.set("m2", "Outdated").set("m3", "Inconsistent"));
 
     expect(await readWorld(world)).toMatchObject([{ state: { outage: expect.stringContaining("1 volume") } }]);
+  });
+});
+
+/**
+ * The recorded answers are from a real controller and real satellites of v1.36.0, with scripted events instead of DRBD.
+ * We replaced the secret, and only kept the fields that the stand-in has.
+ */
+describe("Linstor", () => {
+  const recorded: Record<string, unknown> = JSON.parse(
+    readFileSync(new URL("../../support/world/linstor-answers.json", import.meta.url), "utf8"),
+  );
+  const withClient = { clients: ["w1"], writer: "w1" };
+
+  describe.each<[string, (one: Linstor) => unknown, string]>([
+    ["a volume without DRBD", (one) => Object.assign(one, { disks: ["m2"], diskless: [], hasDrbd: false }), ""],
+    ["a healthy volume", () => undefined, ""],
+    ["a resync", (one) => one.resync("m3"), "m2 last-copy"],
+    [
+      "a split brain",
+      (one) => Object.assign(one, { writer: "m2" }).isolated.set("m3", "StandAlone"),
+      "m1 last-copy, m2 last-copy",
+    ],
+    ["a client", (one) => Object.assign(one, withClient), ""],
+    [
+      "a stopped satellite",
+      (one) => Object.assign(one, withClient).pods.brokenAgents.add("m3"),
+      "m1 last-copy, m1 outdated, m2 last-copy, m2 outdated, w1 last-copy, w1 outdated",
+    ],
+  ])("with %s", (name, change, holds) => {
+    it("answers like the real controller", () => {
+      const one = new Linstor(new World());
+      change(one);
+
+      const answer = one.listResources().toSorted((a, b) => a.node_name.localeCompare(b.node_name));
+      expect(JSON.parse(JSON.stringify(answer))).toEqual(recorded[name]);
+    });
+
+    it("is judged by the real controller's answer", async () => {
+      const world = start((_, world) => Object.assign(world, { answersOfPods: () => recorded[name] }));
+
+      expect(await holdsIn(world)).toBe(holds);
+    });
   });
 });
