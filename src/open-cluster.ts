@@ -27,9 +27,9 @@ import type { Notifier } from "./operations/ports/notifier.ts";
 import type { SnapshotChecks, SnapshotSource, SnapshotStore } from "./operations/ports/snapshot-store.ts";
 import type { PlanAccess } from "./plan/plan-changes.ts";
 import type { HistoryAccess } from "./report/inspect/read-history.ts";
+import { callWithin } from "./shared/call-within.ts";
 import { ignoreUserError, UserError } from "./shared/errors.ts";
 import { once } from "./shared/memoize.ts";
-import { callWithin } from "./shared/network/call-within.ts";
 import type { ImageFactory } from "./talos/schematic/image-factory.ts";
 
 export interface ClusterOptions extends SecretStoresOptions, SnapshotOptions {

@@ -7,7 +7,7 @@ import { NameTakenError, StoreFullError, UnreadableFileError, UserError } from "
 import { fetchRetrying, transferTimeoutMs } from "../../shared/network/fetch-retrying.ts";
 import { readText } from "../../shared/network/read-text.ts";
 import { describeFailure, isOutageStatus } from "../../shared/network/request-failures.ts";
-import { untilAborted } from "../../shared/network/until-aborted.ts";
+import { untilAborted } from "../../shared/until-aborted.ts";
 import { readDefaultBranch } from "./commits.ts";
 import { type GitHub, openApi } from "./connect-github.ts";
 import { describeResponse, quoteMessage } from "./describe-request.ts";

@@ -5,7 +5,7 @@ import { retry } from "@octokit/plugin-retry";
 import { throttling } from "@octokit/plugin-throttling";
 import { Octokit } from "@octokit/rest";
 import { outageSeconds } from "../../shared/errors.ts";
-import { untilAborted } from "../../shared/network/until-aborted.ts";
+import { untilAborted } from "../../shared/until-aborted.ts";
 import { describeGraphqlErrors, describeRequestError, requestTimeoutMs } from "./describe-request.ts";
 import type { GitHubConnection } from "./github-connection.ts";
 import { failureStatus, isUnavailable, secondaryLimitSeconds } from "./github-error.ts";

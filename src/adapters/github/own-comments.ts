@@ -1,5 +1,5 @@
 import { once } from "../../shared/memoize.ts";
-import { untilAborted } from "../../shared/network/until-aborted.ts";
+import { untilAborted } from "../../shared/until-aborted.ts";
 import { fieldsOf } from "../../shared/untrusted-json.ts";
 import { type ApiComment, listThreadComments, type PageCache, type ThreadQuery } from "./comment-pages.ts";
 import type { GitHub, GitHubCallOptions } from "./connect-github.ts";

@@ -8,8 +8,8 @@ import type { Destination, StoredFile } from "../../operations/ports/snapshot-st
 import { StoreFullError, systemErrorCode, UnreadableFileError, UserError } from "../../shared/errors.ts";
 import { type Fetch, fetchRetrying, transferTimeoutMs } from "../../shared/network/fetch-retrying.ts";
 import { describeFailure, isNetworkFailure, isOutageStatus } from "../../shared/network/request-failures.ts";
-import { untilAborted } from "../../shared/network/until-aborted.ts";
 import type { Environment } from "../../shared/proxy/choose-proxy.ts";
+import { untilAborted } from "../../shared/until-aborted.ts";
 
 interface Bucket extends BucketSettings {
   readonly environment: Environment;

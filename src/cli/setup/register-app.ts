@@ -12,7 +12,7 @@ import { finished } from "node:stream";
 import type { AppCredentials } from "../../adapters/github/app-credentials.ts";
 import { type AppHome, connectApp, convertManifest, updateWebhook } from "../../adapters/github/connect-app.ts";
 import { type AppKind, permissionsFor } from "../../shared/app-needs.ts";
-import { untilAborted } from "../../shared/network/until-aborted.ts";
+import { untilAborted } from "../../shared/until-aborted.ts";
 import { appManifest, refusedPage, startPage } from "./app-pages.ts";
 
 export interface NewApp {

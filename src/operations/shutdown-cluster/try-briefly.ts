@@ -1,6 +1,6 @@
 import type { Abortable } from "../../health/probes.ts";
+import { callWithin } from "../../shared/call-within.ts";
 import { ignoreUserError, UserError } from "../../shared/errors.ts";
-import { callWithin } from "../../shared/network/call-within.ts";
 
 /** The longest that a shutdown waits for one answer. */
 const answerMs = 10_000;

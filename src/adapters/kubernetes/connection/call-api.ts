@@ -1,6 +1,6 @@
 /** Sends a request to the server that responded last, and to the others if that fails. */
 import { setTimeout as sleep } from "node:timers/promises";
-import { untilAborted } from "../../../shared/network/until-aborted.ts";
+import { untilAborted } from "../../../shared/until-aborted.ts";
 import { ApiFailure, isTemporary } from "./api-failure.ts";
 import {
   classifyAttempts,

@@ -4,7 +4,7 @@ import { request } from "node:https";
 import type { Socket } from "node:net";
 import { pipeline, type Readable } from "node:stream";
 import { createGunzip } from "node:zlib";
-import { untilAborted } from "../../../shared/network/until-aborted.ts";
+import { untilAborted } from "../../../shared/until-aborted.ts";
 import type { Server } from "./server.ts";
 
 export interface RequestLimits {

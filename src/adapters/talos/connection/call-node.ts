@@ -8,7 +8,7 @@
 import type { Transport } from "@connectrpc/connect";
 import type { Node } from "../../../desired/cluster/cluster.ts";
 import type { NodeProblem } from "../../../diff/live-nodes.ts";
-import { untilAborted } from "../../../shared/network/until-aborted.ts";
+import { untilAborted } from "../../../shared/until-aborted.ts";
 import { type CallFailure, nodeGone } from "./call-failure.ts";
 import type { CallLimits } from "./call-limits.ts";
 import type { Channel, Connection } from "./channel.ts";
