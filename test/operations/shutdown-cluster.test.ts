@@ -194,6 +194,22 @@ describe("shutdownCluster()", () => {
     expect(requests[0]?.name).toBe("w1");
   });
 
+  test("doesn't take the Node that a rename has left behind for another machine", async () => {
+    const { states, requests } = await shutDown(createWorld(), ({ kubernetes }) => ({
+      kubernetes: {
+        ...kubernetes,
+        async observe(scope) {
+          const reading = await kubernetes.observe(scope);
+          if (reading.kind !== "read") return reading;
+          const stale = reading.facts.nodes.map((node) => ({ ...node, name: `old-${node.name}`, ready: false }));
+          return { ...reading, facts: { ...reading.facts, nodes: [...reading.facts.nodes, ...stale] } };
+        },
+      },
+    }));
+    expect(states).toEqual(allOff);
+    expect(requests).toHaveLength(4);
+  });
+
   test("ignores a running operation, which can continue after the power returns", async () => {
     const scene = await operateScene({ violations });
     const { world } = scene;

@@ -79,8 +79,10 @@ function hasMoved(observed: ObservedNode, kubernetes: KubernetesReading): boolea
 /** Finds the nodes that belong to the cluster but aren't in the settings, as in an outdated checkout. */
 function findUnlisted(listed: readonly ObservedNode[], kubernetes: KubernetesReading): readonly Node[] {
   const known = new Set(listed.map((observed) => findKubernetesNode(observed, kubernetes)));
+  // A rename leaves a second Node with the machine's address.
+  const addresses = new Set(listed.map(({ node }) => node.address));
   return (kubernetes.kind === "read" ? kubernetes.facts.nodes : [])
-    .filter((node) => !known.has(node))
+    .filter((node) => !known.has(node) && !node.addresses.some((address) => addresses.has(address)))
     .map(({ name, controlPlane, addresses: [address = name] }) => ({
       name,
       role: controlPlane ? "controlplane" : "worker",
