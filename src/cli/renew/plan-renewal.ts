@@ -65,7 +65,12 @@ export async function planRenewal(call: CommandCall, state: SetupState): Promise
  */
 async function issueByNode(call: CommandCall, { local }: SetupState, cluster: Cluster) {
   const issuer = await findIssuer(call, local, cluster).catch(ignoreUserError);
-  return issuer?.issue();
+  const issued = await issuer?.issue();
+  if (issued === undefined) return undefined;
+
+  // The context also has this machine's proxy, which the workflows must not get.
+  const { endpoints, ca, crt, key } = issued.entry;
+  return { ...issued, entry: { endpoints, ca, crt, key } };
 }
 
 /**
