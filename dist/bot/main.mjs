@@ -3294,7 +3294,7 @@ var init_track_quotas = __esm({
   }
 });
 
-// src/shared/network/until-aborted.ts
+// src/shared/until-aborted.ts
 async function untilAborted(start, signal) {
   signal.throwIfAborted();
   const { promise: aborted2, reject } = Promise.withResolvers();
@@ -3307,7 +3307,7 @@ async function untilAborted(start, signal) {
   }
 }
 var init_until_aborted = __esm({
-  "src/shared/network/until-aborted.ts"() {
+  "src/shared/until-aborted.ts"() {
     "use strict";
   }
 });
