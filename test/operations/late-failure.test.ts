@@ -76,6 +76,21 @@ describe("a change that takes a verified node offline", () => {
     expect(changed()).toEqual([lost]);
   });
 
+  it.each([
+    { nodes: workers, first: "w1", from: 55 },
+    { nodes: nodesNamed("m1", "m2", "m3", "m4", "m5"), first: "m2", from: 85 },
+  ])("costs only $first, whichever step the fault interrupts", async ({ nodes, first, from }) => {
+    const lost = new Set<string>();
+    for (let seconds = from; seconds < from + 20; seconds++) {
+      const { world, operate, broken } = await failingLate({ nodes }, "network", seconds);
+      await operate("sync");
+      await world.time.elapse(300_000);
+      lost.add(broken().join());
+    }
+
+    expect([...lost]).toEqual([first]);
+  });
+
   it("is also undone on confirmed nodes if an earlier node only works because it has rebooted", async () => {
     const options = syncing({}, { documents: routingRule, machine: needsReboot });
     const { world, operate, changed } = await failingLate(options, "network", 180);

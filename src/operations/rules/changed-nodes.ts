@@ -6,11 +6,10 @@ import { isSettled } from "../../health/node-state.ts";
 import { isUnreachableSymptom, type Symptom } from "../../health/node-symptoms.ts";
 import type { ObservedNode } from "../../health/observation.ts";
 import { revertHint } from "../../health/repair.ts";
-import { isUnplannedBoot, isVerified, shortBootId, waitingCode } from "../state/operation-record.ts";
+import { isUnplannedBoot, isVerified, shortBootId } from "../state/operation-record.ts";
 import type { Decision, Wait } from "./rollout.ts";
 import { idleNodes, isReachable, type RolloutNode, type RolloutScope } from "./rollout-scope.ts";
-import { findEndangered, graceSeconds } from "./unconfirmed-change.ts";
-import { findOverdue, waitOrPause } from "./wait-or-pause.ts";
+import { waitOrPause } from "./wait-or-pause.ts";
 
 /** Narrows `findDegraded` to the *broken* nodes: they aren't merely unreachable, and have no recorded failure yet. */
 export function findBroken(scope: RolloutScope): ReadonlyMap<string, Symptom> {
@@ -65,17 +64,6 @@ export function waitsForUnreachable(scope: RolloutScope): readonly Wait[] {
 export function unreachableHint({ name, role }: Node): string {
   const leaveOut = role === "worker" ? ` If it is off on purpose, run \`<command> --exclude ${name}\`.` : "";
   return `Check the console of ${name}, and bring the node back online. ${revertHint}${leaveOut}`;
-}
-
-/** Reports a node as failed once it has been offline for the grace period, so that the endangered nodes are rolled back. */
-export function blameLost(waits: readonly Wait[], scope: RolloutScope, now: number): Decision | undefined {
-  const { lost } = findEndangered(scope) ?? {};
-  const briefWaits = waits.map((wait) => ({ ...wait, seconds: graceSeconds }));
-  if (lost === undefined || findOverdue(briefWaits, scope, now) === undefined) return undefined;
-
-  const message = describeLateFailure(lost.name, "it is unreachable");
-  const failure = { code: waitingCode, message, hint: unreachableHint(lost.observed.node) };
-  return { kind: "blame", nodes: [lost.name], failure };
 }
 
 /** Finds the nodes that rebooted unexpectedly after their verification, except for those in `mayBeOff`. */

@@ -8,14 +8,7 @@ import { isDeepStrictEqual } from "node:util";
 import { isFinished, openChangeOf } from "../state/operation-record.ts";
 import { settleApps, waitsForApps } from "./await-apps.ts";
 import { findHolds } from "./await-storage.ts";
-import {
-  blameLost,
-  blameRestart,
-  findDegraded,
-  findRestarted,
-  firstBroken,
-  waitsForUnreachable,
-} from "./changed-nodes.ts";
+import { blameRestart, findDegraded, findRestarted, firstBroken, waitsForUnreachable } from "./changed-nodes.ts";
 import { findWorseChecks, hashFailures, isLeftToStorageRule, waitsForChecks } from "./failing-checks.ts";
 import { finishDespiteChecks } from "./finish-despite-checks.ts";
 import { findNext, priorityOf } from "./order-work.ts";
@@ -114,7 +107,7 @@ function watchChanged(scope: RolloutScope, now: number): Decision | undefined {
   const node = firstBroken(scope) ?? findRestarted(scope)[0]?.name ?? firstUnverified(scope);
   if (node === undefined) {
     const waits = waitsForUnreachable(scope);
-    return waits.length === 0 ? undefined : (blameLost(waits, scope, now) ?? waitOrPause(waits, scope, now));
+    return waits.length === 0 ? undefined : waitOrPause(waits, scope, now);
   }
 
   if (scope.state.running.size > 0) return waitForActions;

@@ -13,7 +13,7 @@ import { pause, timeoutReason } from "./wait-or-pause.ts";
  */
 export function endAfterUndo(failure: Failure, scope: RolloutScope): Decision | undefined {
   const undone = [...scope.nodes.values()].filter(isUndone);
-  // Either `blameLost` has found the failure, or it has interrupted the task of a node that is undone now.
+  // Either `guardNetworkChange` has found the failure, or it has interrupted the task of a node that is undone now.
   const isLateFailure = failure.action === undefined || undone.some(({ name }) => scope.state.failures.has(name));
   if (undone.length === 0 || !isLateFailure) return undefined;
 

@@ -22,7 +22,6 @@ import { findBrokenChecks, findSuspects, toWait } from "./failing-checks.ts";
 import { isReverting } from "./revert-first.ts";
 import type { Action, Decision, Failure, Wait } from "./rollout.ts";
 import { idleNodes, isReachable, type RolloutNode, type RolloutScope } from "./rollout-scope.ts";
-import { findEndangered } from "./unconfirmed-change.ts";
 import {
   describeWait,
   findOverdue,
@@ -36,9 +35,6 @@ import {
 /** Returns the next decision after a failed action or an interrupted revert, and otherwise undefined. */
 export function reconcileFailures(scope: RolloutScope, now: number): Decision | undefined {
   const { failures, running, isFailing } = scope.state;
-  const { endangered } = (failures.size > 0 && findEndangered(scope)) || {};
-  if (endangered) return { kind: "start", actions: endangered.map(({ name }) => ({ kind: "undo", node: name })) };
-
   const reverts = idleNodes(scope).filter((node) => needsRevert(node, scope));
   const unhindered = reverts.filter(({ name }) => !scope.state.heldBack?.has(name));
   if (unhindered.length > 0) return startReverts(unhindered, scope);

@@ -5,13 +5,13 @@
  * the rule in try mode. w2 must lose the rule while it is still reachable, without waiting to find out why w1 is gone.
  */
 
-import type { OperationSettings } from "../../desired/cluster/cluster.ts";
+import type { Node, OperationSettings } from "../../desired/cluster/cluster.ts";
 import { findSymptoms } from "../../health/node-conditions.ts";
 import type { Symptom } from "../../health/node-symptoms.ts";
 import type { KubernetesReading, ObservedNode } from "../../health/observation.ts";
 import { hasSentConfig, mayHaveRebooted } from "../state/node-attempt.ts";
-import { isVerified, type NodeRecord, revertsWithoutReboot } from "../state/operation-record.ts";
-import { isReachable, isRevertOf, type RolloutJournal, type RolloutNode, type RolloutScope } from "./rollout-scope.ts";
+import { isVerified, type NodeRecord, type OperationRecord, revertsWithoutReboot } from "../state/operation-record.ts";
+import { isRevertOf, type RolloutJournal } from "./rollout-scope.ts";
 
 /**
  * Checks for an *unconfirmed change*: a config that the node hasn't passed verification with, and that can be undone
@@ -53,30 +53,33 @@ export function graceSecondsOf({ kind, name }: Symptom): number {
 }
 
 /**
- * Finds a node that is offline after a network change, and the *endangered* nodes, which have confirmed that change
+ * Maps each node that shows whether a network change lasts to the *endangered* nodes, which have confirmed that change
  * since. They have had it for less time, and couldn't be rolled back once they have dropped off too.
  *
  * Only the first node of each role counts. If an earlier one still works, the failure probably has another cause.
  * A reboot can start a fault's delay over, so the first node that hasn't rebooted since counts too.
+ * @param busy the names of the nodes with a running action, which are left out
  */
 export function findEndangered(
-  scope: RolloutScope,
-): { lost: RolloutNode; endangered: readonly RolloutNode[] } | undefined {
-  const { nodes, journal, plan, state } = scope;
-  const changed = plan.settings.autoRevert
-    ? (journal.networkChangedNodes ?? []).flatMap((name) => nodes.get(name) ?? [])
-    : [];
-  const firstOfRoles = [...Map.groupBy(changed, ({ observed }) => observed.node.role).values()].flatMap((peers) => [
-    peers[0],
-    peers.find(({ entry }) => isVerified(entry) && !entry.revertible?.hasRebooted),
-  ]);
-  const lost = changed.find((node) => firstOfRoles.includes(node) && isVerified(node.entry) && !isReachable(node));
-  if (lost === undefined) return undefined;
+  { networkChangedNodes = [], nodes: entries }: Pick<OperationRecord, "networkChangedNodes" | "nodes">,
+  nodes: readonly Node[],
+  { autoRevert }: OperationSettings,
+  busy: Pick<ReadonlySet<string>, "has">,
+): ReadonlyMap<Node, readonly Node[]> {
+  if (!autoRevert || networkChangedNodes.length < 2) return new Map();
 
-  const canUndo = (node: RolloutNode) =>
-    isVerified(node.entry) && revertsWithoutReboot(node.entry) && isReachable(node) && !state.failures.has(node.name);
-  const endangered = changed
-    .slice(changed.indexOf(lost) + 1)
-    .filter((node) => canUndo(node) && !state.running.has(node.name));
-  return endangered.length === 0 ? undefined : { lost, endangered };
+  const byName = new Map(nodes.map((node) => [node.name, node]));
+  const changed = networkChangedNodes.flatMap((name) => byName.get(name) ?? []);
+  const verified = new Map(entries.filter(isVerified).map((entry) => [entry.name, entry]));
+  const isIdleAnd = (test: (entry: NodeRecord) => boolean) => (node: Node) => {
+    const entry = verified.get(node.name);
+    return entry !== undefined && !busy.has(node.name) && test(entry);
+  };
+
+  const firstOfRoles = [...Map.groupBy(changed, ({ role }) => role).values()].flatMap((peers) => [
+    ...peers.slice(0, 1).filter(isIdleAnd(() => true)),
+    ...peers.filter(isIdleAnd(({ revertible }) => !revertible?.hasRebooted)).slice(0, 1),
+  ]);
+  const after = (first: Node) => changed.slice(changed.indexOf(first) + 1).filter(isIdleAnd(revertsWithoutReboot));
+  return new Map(firstOfRoles.map((first) => [first, after(first)] as const).filter(([, later]) => later.length > 0));
 }

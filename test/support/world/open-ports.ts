@@ -5,6 +5,7 @@ import { dirname } from "node:path/posix";
 import { crashLog, settingsOf } from "../../../simulators/defects.ts";
 import type { ChangeKind } from "../../../simulators/invariants/gate-watch.ts";
 import { etcdPartitionOf, partitionsOf } from "../../../simulators/talos/state/partitions.ts";
+import { defaultLimits } from "../../../src/adapters/talos/connection/call-limits.ts";
 import type { Node } from "../../../src/desired/cluster/cluster.ts";
 import type { LiveNodes } from "../../../src/diff/live-nodes.ts";
 import type { MachineProbe } from "../../../src/health/bare-machine.ts";
@@ -72,11 +73,13 @@ const noAnswer = { kind: "problem", problem: { kind: "unreachable", message: "no
 
 export function openPorts(world: World, process: Process): WorldPorts {
   const read = async <T>(answer: () => T): Promise<T> => (process.dead ? never : answer());
-  const readSlowly = <T>({ name }: Node, answer: () => T): Promise<T> => {
-    const delayMs = process.slowRead?.(name);
+  const readSlowly = <T>({ name }: Node, { signal }: Abortable, answer: () => T): Promise<T> => {
+    // Nothing refuses the calls to a node that has lost its network, so they run into their time limit.
+    const isSilent = world.at(name).broken.has("network");
+    const delayMs = isSilent ? defaultLimits.nodeMs : process.slowRead?.(name);
     if (!delayMs) return read(answer);
     return read(answer).then(async (value) => {
-      await world.time.sleep(delayMs, new AbortController().signal);
+      await world.time.sleep(delayMs, isSilent ? signal : new AbortController().signal);
       return read(() => value);
     });
   };
@@ -116,16 +119,16 @@ export function openPorts(world: World, process: Process): WorldPorts {
   return {
     nodes: {
       access: { endpoints: ["10.0.0.1"], roles: ["os:admin"], daysLeft: 300 },
-      observe: (node) =>
-        readSlowly(node, () => {
+      observe: (node, abortable) =>
+        readSlowly(node, abortable, () => {
           const isLost = world.isCutOff(node.name, process) || process.failsRead?.(node.name);
           const reading = isLost ? noAnswer : observe(world, node);
           if (isLost || (reading.kind === "read" && reading.facts.etcd))
             world.watch.lookedAt(seenBy(process, node.name));
           return reading;
         }),
-      machineStatus: (node) =>
-        readSlowly(node, () => {
+      machineStatus: (node, abortable) =>
+        readSlowly(node, abortable, () => {
           const isLost = world.isCutOff(node.name, process) || process.failsRead?.(node.name);
           const reading = isLost ? noAnswer : observe(world, node);
           return reading.kind === "read" ? { stage: reading.facts.stage, ready: reading.facts.ready } : undefined;

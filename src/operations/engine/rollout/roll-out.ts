@@ -18,6 +18,7 @@ import { readPodWarnings } from "../../steps/read-failure-log.ts";
 import { runBeforeJobs } from "../../steps/run-hooks.ts";
 import { CheckJobs } from "./check-jobs.ts";
 import { type Activity, createStateReader, type StateReader } from "./create-state-reader.ts";
+import { guardNetworkChange } from "./guard-network-change.ts";
 import { prepareHandover } from "./hand-over.ts";
 import { RunningActions } from "./running-actions.ts";
 import { updateApps } from "./track-apps.ts";
@@ -40,7 +41,8 @@ export async function rollOut(
 
   let result: ExecutionResult;
   try {
-    result = await runUntilEnd(plan, { actions, waiting, checkJobs }, execution);
+    const { ending, state } = await runUntilEnd(plan, { actions, waiting, checkJobs }, execution);
+    result = await end(await withAppWarnings(ending, state, execution), state, execution);
   } catch (error) {
     result = pauseOrFail(error, execution);
     await actions.abandon();
@@ -58,9 +60,15 @@ async function runUntilEnd(plan: Rollout, activity: Activity, execution: Executi
   const { actions, waiting } = activity;
   const { journal, clock, signal } = execution;
   const reader = createStateReader(plan, activity, execution);
+  using guard = guardNetworkChange(actions, execution);
   let state = await reader.readAll();
 
   for (;;) {
+    if (guard.takeIntervention()) {
+      state = await reader.readAll();
+      continue;
+    }
+
     const next = decide(plan, journal.current(), state, clock.now());
     if (stopsWaitingForApps(next, journal.current(), state))
       updateApps(journal, (apps) => withOverdue(apps, state.apps));
@@ -68,7 +76,7 @@ async function runUntilEnd(plan: Rollout, activity: Activity, execution: Executi
     if (next.kind === "finish" && next.warning) waiting.end({ hasFailed: true });
     // A pause for a node's failure has only waited for the apps.
     if (next.kind === "pause" && state.failures.size > 0 && listMissing(state.apps).length === 0) waiting.end();
-    if (isEnding(next)) return end(await withAppWarnings(next, state, execution), state, execution);
+    if (isEnding(next)) return { ending: next, state };
 
     if (next.kind === "settle" || next.kind === "settle-apps") {
       state = recordSettled(next, state, execution);

@@ -14,7 +14,7 @@ import { listVerifiedNames, waitingCode } from "../../state/operation-record.ts"
 /** Runs a wait of the changing node. The signal aborts if a verified node fails. */
 export type WhileWatching = <T>(wait: (signal: AbortSignal) => Promise<T>) => Promise<T>;
 
-const unreachable: Symptom = { kind: "silent", text: "it is unreachable" };
+export const unreachable: Symptom = { kind: "silent", text: "it is unreachable" };
 
 /**
  * Returns a wrapper for the waits of a node's task. If a verified node fails during such a wait, the wrapper calls
@@ -76,17 +76,21 @@ function chooseWatched(execution: Execution): readonly Node[] {
 }
 
 /**
- * Reads a verified node's first symptom. A healthy node costs one call.
+ * Reads a node's stage and readiness with one call. Undefined if the node doesn't answer.
  *
  * The calls to an offline node can take half a minute to fail, so they only get the rest of the grace period.
  * @param since when the node began to fail, or now
  */
+export function readStatus(node: Node, since: number, execution: Execution) {
+  const secondsLeft = graceSeconds - (execution.clock.now() - since) / 1000;
+  const read = (signal: AbortSignal) => execution.ports.probes.nodes.machineStatus(node, { signal });
+  return withTimeout("The call", execution, Math.max(secondsLeft, minCallSeconds), read).catch(ignoreUserError);
+}
+
+/** Reads a verified node's first symptom. A healthy node costs one call. */
 async function readSymptom(node: Node, since: number, execution: Execution): Promise<Symptom | undefined> {
-  const { ports, observer, clock } = execution;
-  const secondsLeft = graceSeconds - (clock.now() - since) / 1000;
-  const readStatus = (signal: AbortSignal) => ports.probes.nodes.machineStatus(node, { signal });
-  const seconds = Math.max(secondsLeft, minCallSeconds);
-  const status = await withTimeout("The call", execution, seconds, readStatus).catch(ignoreUserError);
+  const { ports, observer } = execution;
+  const status = await readStatus(node, since, execution);
   if (status === undefined) return unreachable;
   if (status.stage === "running" && status.ready && !observer.wasUnhealthy(node.name)) return undefined;
 
