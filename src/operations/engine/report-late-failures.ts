@@ -1,12 +1,15 @@
+import pMap from "p-map";
 import { findOptionalWorkers } from "../../desired/cluster/optional-workers.ts";
 import { isRunnerCutOff } from "../../health/api-outage.ts";
-import type { ClusterObservation } from "../../health/observation.ts";
+import type { Symptom } from "../../health/node-symptoms.ts";
+import type { ClusterObservation, ObservedNode } from "../../health/observation.ts";
 import { shortList } from "../../shared/plain-text.ts";
 import { type Execution, type ExecutionResult, recordFault } from "../execution/execution.ts";
 import { describeLateFailure } from "../rules/changed-nodes.ts";
 import { findLateSymptom } from "../rules/unconfirmed-change.ts";
 import { hasBeenChanged } from "../state/node-attempt.ts";
 import { listVerifiedNames } from "../state/operation-record.ts";
+import { readStatus, unreachable } from "./rollout/watch-changed-nodes.ts";
 
 /**
  * Marks each verified node that is unhealthy at the end of the operation as failed, and adds the likely cause to the
@@ -24,9 +27,8 @@ export async function reportLateFailures(result: ExecutionResult, execution: Exe
   if (isCutOff && journal.current().networkChangedNodes === undefined) return result;
 
   const { mayBeOff } = findOptionalWorkers(execution.cluster, execution.nodes);
-  const failed = observation.nodes.flatMap((observed) => {
-    const { name } = observed.node;
-    const symptom = verified.has(name) ? findLateSymptom(observed, observation.kubernetes) : undefined;
+  const symptoms = await findSymptomsAtEnd(observation, verified, execution);
+  const failed = [...symptoms].flatMap(([name, symptom]) => {
     const isOffOnPurpose = symptom?.kind === "silent" && mayBeOff.includes(name);
     return symptom === undefined || isOffOnPurpose ? [] : [{ name, symptom }];
   });
@@ -43,6 +45,23 @@ export async function reportLateFailures(result: ExecutionResult, execution: Exe
   const cause = describeCause({ isCutOff, hasOtherOutage: hasUnchangedOutage(observation, mayBeOff, execution) });
   const message = `${result.reason.message}. ${names} failed after passing verification, ${cause}`;
   return { ...result, reason: { ...result.reason, message } };
+}
+
+/** An offline node delays an observation by half a minute, in which the next one may drop off. So ask the others again. */
+async function findSymptomsAtEnd(
+  { nodes, kubernetes }: ClusterObservation,
+  verified: ReadonlySet<string>,
+  execution: Execution,
+): Promise<ReadonlyMap<string, Symptom | undefined>> {
+  const changed = nodes.filter(({ node }) => verified.has(node.name));
+  const mayBeOutdated = changed.some(({ reading }) => reading.kind === "problem");
+  const since = execution.clock.now();
+  const read = async (observed: ObservedNode) => {
+    const symptom = findLateSymptom(observed, kubernetes);
+    const isGone = !symptom && mayBeOutdated && !(await readStatus(observed.node, since, execution));
+    return [observed.node.name, isGone ? unreachable : symptom] as const;
+  };
+  return new Map(await pMap(changed, read, { concurrency: 32 }));
 }
 
 function describeCause({ isCutOff, hasOtherOutage }: { readonly isCutOff: boolean; readonly hasOtherOutage: boolean }) {
