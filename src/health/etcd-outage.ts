@@ -32,7 +32,17 @@ export function findEtcdOutage(nodes: readonly ObservedNode[]): GateFinding | un
   const controlPlanes = nodes.filter(({ node }) => node.role === "controlplane");
   const code = classifyOutage(controlPlanes, sources);
   const evidence = controlPlanes.map((observed) => `${observed.node.name}: ${whyUnhealthy(observed)}`);
-  return { code, severity: "error", ...outages[code], evidence };
+  const { message, hint } = outages[code];
+  return { code, severity: "error", message, hint: findCredentialHint(nodes) ?? hint, evidence };
+}
+
+/** Returns the advice for a talosconfig that no control plane node accepts, as after a rotation of the Talos CA. */
+export function findCredentialHint(nodes: readonly ObservedNode[]): string | undefined {
+  const controlPlanes = nodes.filter(({ node }) => node.role === "controlplane");
+  const hints = controlPlanes.map(({ reading }) =>
+    reading.kind === "problem" && reading.problem.kind === "credential" ? reading.problem.hint : undefined,
+  );
+  return hints.includes(undefined) ? undefined : hints[0];
 }
 
 function classifyOutage(controlPlanes: readonly ObservedNode[], sources: readonly EtcdSource[]): keyof typeof outages {

@@ -213,6 +213,31 @@ describe.concurrent("renew", () => {
     expect(certificateOf(secret).verify(new X509Certificate(scene.cluster.authority.certificate).publicKey)).toBe(true);
   });
 
+  test("keeps this machine's proxy out of a certificate that a node has issued", async () => {
+    const { old, cli, stored, write } = await startAged(3, createAuthority());
+    const talosconfig = parse(old);
+    talosconfig.contexts.main["proxy-url"] = "direct";
+    await write(".talos/config", stringify(talosconfig));
+
+    await cli("renew --yes");
+
+    const [secret = ""] = stored();
+    expect(daysLeftOf(secret)).toBe(365);
+    expect(secret).not.toContain("proxy-url");
+  });
+
+  test.each(["status", "sync --dry-run"])("is all that `%s` advises if the nodes have another CA", async (line) => {
+    const { old, cli, write } = await startAged(300);
+    const talosconfig = parse(old);
+    talosconfig.contexts.main.ca = btoa(createAuthority().certificate);
+    await write(".talos/config", stringify(talosconfig));
+
+    const { stdout, stderr } = await cli(line);
+
+    expect(stdout + stderr).toContain("talos-chatops renew");
+    expect(stdout + stderr).not.toMatch(/service\s+etcd|--without-lock/);
+  });
+
   test("stores no certificate where a writer could read it", async () => {
     const { scene, old, cli, stored } = await startAged(3, undefined, "bob");
     const { world, repository } = scene;

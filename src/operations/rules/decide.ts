@@ -1,5 +1,5 @@
 /**
- * Decides what a rollout does next, as a pure function. No other code makes this decision.
+ * Decides what a rollout does next, as a pure function. Only the undo after a late failure can't wait for it.
  *
  * A first run, `continue`, a takeover, a follow-up run and a repair differ only in the journal that they start from.
  */

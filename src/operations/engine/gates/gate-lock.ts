@@ -1,5 +1,6 @@
 /** Reports in the plan whether the cluster lock or an unfinished operation would block the new operation. */
 
+import { findCredentialHint } from "../../../health/etcd-outage.ts";
 import { defragmentHint, isOutOfSpace } from "../../../health/etcd-space.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import type { OperationTraits } from "../../../health/intent.ts";
@@ -76,7 +77,7 @@ function gateManualLock({ prepared: { command, observation } }: ExecutablePlan, 
 const runsWithoutLock = { severity: "warning", message: "This operation runs without the cluster lock" } as const;
 
 function gateUnreadable(plan: ExecutablePlan, cause: string): readonly GateFinding[] {
-  const { command } = plan.prepared;
+  const { command, observation } = plan.prepared;
   const finding = { code: "lock_unavailable", evidence: [cause] } as const;
   if (plan.intent.traits.lock === "late") return [];
 
@@ -88,7 +89,8 @@ function gateUnreadable(plan: ExecutablePlan, cause: string): readonly GateFindi
   }
 
   const message = "The cluster lock requires the Kubernetes API, which is unreachable";
-  return [{ ...finding, severity: "error", message, hint: unavailableHint(plan.intent.traits) }];
+  const hint = findCredentialHint(observation.nodes) ?? unavailableHint(plan.intent.traits);
+  return [{ ...finding, severity: "error", message, hint }];
 }
 
 /**
