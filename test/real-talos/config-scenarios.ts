@@ -65,6 +65,9 @@ function firewall(talosClients: readonly string[]): readonly object[] {
 }
 
 const everyone = ["0.0.0.0/0", "::/0"];
+
+/** Closes the Talos API to everyone but the nodes. */
+export const lockOutRunner = (cluster: Throwaway) => firewall(cluster.nodes.map(subnetOf));
 const subnetOf = ({ address }: SuiteNode) => `${address}/${address.includes(":") ? 128 : 32}`;
 
 /** Builds a check that one of a node's resources has these values. */
@@ -227,7 +230,7 @@ export const configScenarios: readonly Scenario[] = [
   bad("firewall-peer", { role: "worker", patch: () => firewall([route]), refused: /--allow/ }),
   bad("firewall-runner", {
     role: "controlplane",
-    patch: (_, cluster) => firewall(cluster.nodes.map(subnetOf)),
+    patch: (_, cluster) => lockOutRunner(cluster),
     // The rule closes only new connections, or also the open one if the kernel didn't track it.
     reverted: /connect|answer|respond|reach/,
   }),

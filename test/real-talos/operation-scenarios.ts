@@ -1,7 +1,8 @@
 /** Operations other than one `apply`. Those that change the version come last, because they are the hardest to undo. */
 import assert from "node:assert/strict";
 import { staticPods, versionOf } from "../../src/talos/images/kubernetes-images.ts";
-import { kubeletConfig, labels, nodeHas } from "./config-scenarios.ts";
+import { kubeletConfig, labels, lockOutRunner, nodeHas } from "./config-scenarios.ts";
+import { type Change, failWith } from "./judge-config.ts";
 import { type SuiteNode, valueAt } from "./open-throwaway.ts";
 import { assertOriginalConfigs, assertSucceeded, type Scenario, type ScenarioContext } from "./scenario.ts";
 import { waitUntil } from "./wait-until.ts";
@@ -11,6 +12,7 @@ export const operationScenarios: readonly Scenario[] = [
   { name: "interrupted-apply", run: resumeApply },
   { name: "reboot-worker", role: "worker", needs: ["machine"], run: reboot },
   { name: "reboot-control-plane", role: "controlplane", needs: ["machine"], run: reboot },
+  { name: "network-with-reboot", role: "controlplane", needs: ["machine"], run: tryNetworkBeforeReboot },
   { name: "upgrade-k8s", run: upgradeKubernetesAndReturn },
   { name: "upgrade-and-rollback", role: "worker", needs: ["machine", "second-version"], run: upgradeAndRollBack },
   { name: "staged-upgrade", role: "worker", needs: ["machine", "second-version", "separate-install"], run: stage },
@@ -55,6 +57,20 @@ async function reboot(scene: ScenarioContext): Promise<void> {
 
   assert((await readBoot(scene)) !== before, `${node.name} hasn't rebooted`);
   await assertInService(scene, node.original.version);
+}
+
+/** The flag of etcd needs a reboot. If the firewall were staged with it, Talos wouldn't undo the firewall. */
+async function tryNetworkBeforeReboot(scene: ScenarioContext): Promise<void> {
+  const etcd = { cluster: { etcd: { extraArgs: { "snapshot-count": "9000" } } } };
+  const change: Change = { patch: (_, cluster) => [etcd, ...lockOutRunner(cluster)] };
+  const readBoots = () => Promise.all(scene.nodes.map((node) => readBoot({ ...scene, node })));
+  const before = await readBoots();
+
+  const { result, reached } = await failWith(change, "sync --yes --accept-downtime", scene);
+
+  assert(reached.length === 1, `the config has reached ${reached.length} nodes instead of one`);
+  assert(result.reason?.code === "canary_failed", `the command ended with ${result.reason?.code}`);
+  assert.deepEqual(await readBoots(), before, "a node has rebooted");
 }
 
 async function upgradeKubernetesAndReturn(scene: ScenarioContext): Promise<void> {
