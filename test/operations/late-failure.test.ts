@@ -2,7 +2,10 @@
 
 import { describe, expect, it } from "vitest";
 import type { Part } from "../../simulators/defects.ts";
+import type { ReadAccess } from "../../src/operations/engine/planning/operation-spec.ts";
 import type { OperationResult } from "../../src/operations/operate.ts";
+import type { OperationProgress } from "../../src/operations/state/operation.ts";
+import { jobManifest } from "../support/job-manifest.ts";
 import { atStep } from "../support/world/at-step.ts";
 import { nodesNamed, outcomeOf } from "../support/world/lacking.ts";
 import { operateScene, type SceneOptions } from "../support/world/operate-scene.ts";
@@ -100,6 +103,57 @@ describe("a change that takes a verified node offline", () => {
     expect([world.reboots, changed()]).toEqual([["w1"], ["w1", "w2"]]);
   });
 
+  it.each(["check", "drain"] as const)("is also undone if it fails in the %s before its own reboot", async (step) => {
+    const options = syncing({}, { documents: routingRule, machine: needsReboot });
+    const { world, operate, changed } = await failingLate(options);
+    const onOperation = ({ nodes: [first] }: OperationProgress) => {
+      const isDue = changed().length === 4 && !world.at("m1").endTry && first?.steps.at(-1)?.name === step;
+      if (isDue) world.at("w1").broken.follow([{ part: "network" }]);
+    };
+
+    await operate("sync --accept-downtime", { onOperation });
+
+    expect([world.reboots, changed()]).toEqual([[], ["w1"]]);
+  });
+
+  it("is also undone between two rounds", async () => {
+    const options = syncing({}, { documents: routingRule, machine: needsReboot });
+    const lost = new Set<string>();
+    for (let seconds = 118; seconds < 132; seconds += 2) {
+      const { world, operate, broken } = await failingLate(
+        { ...options, nodes: nodesNamed("m1", "w1", "w2") },
+        "network",
+        seconds,
+      );
+      const process = Object.assign(world.process("slow"), { slowRead: () => 1000 });
+      await operate("sync --accept-downtime", { process });
+      await world.time.elapse(600_000);
+      lost.add(broken().join());
+    }
+
+    expect([...lost]).toEqual(["w1"]);
+  });
+
+  it("starts no work that was decided before the failure", async () => {
+    const { world, operate } = await failingLate({
+      ...syncing({}, { documents: routingRule, machine: needsReboot }),
+      files: { "a.yaml": jobManifest("a"), "b.yaml": jobManifest("b") },
+      settings: "    jobs: [{ file: a.yaml, when: check }, { file: b.yaml, when: check }]\n",
+    });
+    world.runsJob = (name) => ({ ms: name === "a" ? 30_000 : 70_000 });
+    let deletions = 0;
+    const slowWrite = (what: string) => {
+      if (world.reboots.length === 0 || !what.startsWith("delete-job") || ++deletions !== 3) return 0;
+      world.at("w1").broken.follow([{ part: "network" }]);
+      return 25_000;
+    };
+
+    await operate("sync --accept-downtime", { process: Object.assign(world.process("slow"), { slowWrite }) });
+
+    expect(deletions).toBeGreaterThanOrEqual(3);
+    expect([world.at("w2").staged, isChanged(world.at("w2").config)]).toEqual([undefined, false]);
+  });
+
   it("requires consent to reach further nodes while the first is offline", async () => {
     const { operate, prepare } = await failingLate({}, "network", 50);
     await operate("sync");
@@ -189,6 +243,25 @@ describe("a verified node that fails for another reason", () => {
         ),
       ),
     ).toBe("succeeded");
+  });
+
+  it.each([51, 52, 53, 54, 55, 56])("isn't the first node if the only endpoint reboots for %i s", async (seconds) => {
+    const { world, operate } = await failingLate({
+      nodes: nodesNamed("m1", "w1", "w2"),
+      files: { "talos/cp.yaml": `machine:\n${needsReboot}` },
+      nodeSettings: { m1: "patches: [talos/cp.yaml]" },
+    });
+    world.bootMs = seconds * 1000;
+    const isDown = () => world.at("m1").phase === "down";
+    const probes = ({ nodes }: ReadAccess) => {
+      const machineStatus: typeof nodes.machineStatus = async (node, abortable) => {
+        for (let dials = 0; dials < 5 && isDown(); dials++) await world.time.sleep(999, abortable.signal);
+        return isDown() ? undefined : nodes.machineStatus(node, abortable);
+      };
+      return { nodes: { ...nodes, machineStatus } };
+    };
+
+    expect(outcomeOf(await operate("sync --accept-downtime", { probes }))).toBe("succeeded");
   });
 
   it("only pauses the operation, unless that happens again", async () => {

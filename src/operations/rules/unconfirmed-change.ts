@@ -58,7 +58,7 @@ export function graceSecondsOf({ kind, name }: Symptom): number {
  *
  * Only the first node of each role counts. If an earlier one still works, the failure probably has another cause.
  * A reboot can start a fault's delay over, so the first node that hasn't rebooted since counts too.
- * @param busy the names of the nodes with a running action, which are left out
+ * @param busy the names of the nodes with a running action, which can't start another
  */
 export function findEndangered(
   { networkChangedNodes = [], nodes: entries }: Pick<OperationRecord, "networkChangedNodes" | "nodes">,
@@ -70,16 +70,22 @@ export function findEndangered(
 
   const byName = new Map(nodes.map((node) => [node.name, node]));
   const changed = networkChangedNodes.flatMap((name) => byName.get(name) ?? []);
-  const verified = new Map(entries.filter(isVerified).map((entry) => [entry.name, entry]));
-  const isIdleAnd = (test: (entry: NodeRecord) => boolean) => (node: Node) => {
-    const entry = verified.get(node.name);
-    return entry !== undefined && !busy.has(node.name) && test(entry);
+  const records = new Map(entries.map((entry) => [entry.name, entry]));
+  const whose = (test: (entry: NodeRecord) => boolean) => (node: Node) => {
+    const entry = records.get(node.name);
+    return entry !== undefined && test(entry);
   };
 
   const firstOfRoles = [...Map.groupBy(changed, ({ role }) => role).values()].flatMap((peers) => [
-    ...peers.slice(0, 1).filter(isIdleAnd(() => true)),
-    ...peers.filter(isIdleAnd(({ revertible }) => !revertible?.hasRebooted)).slice(0, 1),
+    ...peers.slice(0, 1).filter(whose(mustBeOnline)),
+    ...peers.filter(whose((entry) => mustBeOnline(entry) && !entry.revertible?.hasRebooted)).slice(0, 1),
   ]);
-  const after = (first: Node) => changed.slice(changed.indexOf(first) + 1).filter(isIdleAnd(revertsWithoutReboot));
+  const canUndo = whose((entry) => isVerified(entry) && revertsWithoutReboot(entry) && !busy.has(entry.name));
+  const after = (first: Node) => changed.slice(changed.indexOf(first) + 1).filter(canUndo);
   return new Map(firstOfRoles.map((first) => [first, after(first)] as const).filter(([, later]) => later.length > 0));
+}
+
+/** A node's work in a later round, such as an image pull or a drain, only takes it offline with its reboot. */
+function mustBeOnline(entry: NodeRecord): boolean {
+  return isVerified(entry) || (entry.phase.kind === "changing" && !mayHaveRebooted(entry));
 }

@@ -15,34 +15,31 @@ import { waitingCode } from "../../state/operation-record.ts";
 import type { RunningActions } from "./running-actions.ts";
 import { readStatus, unreachable } from "./watch-changed-nodes.ts";
 
-export interface NetworkGuard extends Disposable {
-  /** Checks whether the guard has started actions since the last call. The latest observation doesn't show them. */
-  takeIntervention(): boolean;
-}
-
 /** Watches the first nodes that have the network change, until the guard is disposed of. */
-export function guardNetworkChange(actions: RunningActions, outer: Execution): NetworkGuard {
+export function guardNetworkChange(actions: RunningActions, outer: Execution, onIntervention: () => void): Disposable {
   const over = new AbortController();
   const execution = { ...outer, signal: AbortSignal.any([outer.signal, over.signal]) };
   const { journal, nodes, cluster, observer, clock, signal } = execution;
   const findIdle = () => findEndangered(journal.current(), nodes, cluster.operations, actions.running);
-  let hasIntervened = false;
 
   const undoAfter = async (lost: Node) => {
     // If none of them answers, this runner may have lost its own connection.
     const readAnswer = async (node: Node) => ((await readStatus(node, 0, execution)) ? [node] : []);
     const answering = new Set((await pMap(findIdle().get(lost) ?? [], readAnswer)).flat());
+    // The connection may only just have come back, so the lost node gets another chance.
+    if (answering.size === 0 || (await readStatus(lost, 0, execution))) return;
+
     const endangered = (findIdle().get(lost) ?? []).filter((node) => answering.has(node));
     const observation = observer.latest();
     if (endangered.length === 0 || observation === undefined || signal.aborted) return;
 
-    hasIntervened = true;
     const message = describeLateFailure(lost.name, unreachable.text);
     actions.blame([lost.name], { code: waitingCode, message, hint: unreachableHint(lost) });
     // The lost node may have taken the Kubernetes API down, so the writes must not depend on the lock.
     journal.beginRepair();
     const undos = endangered.map(({ name }) => ({ kind: "undo", node: name }) as const);
     void actions.start(undos, observation);
+    onIntervention();
   };
 
   const watch = async (first: Node) => {
@@ -63,12 +60,5 @@ export function guardNetworkChange(actions: RunningActions, outer: Execution): N
     actions.bug ??= bugOf(error, signal);
   });
 
-  return {
-    takeIntervention() {
-      const answer = hasIntervened;
-      hasIntervened = false;
-      return answer;
-    },
-    [Symbol.dispose]: () => over.abort(),
-  };
+  return { [Symbol.dispose]: () => over.abort() };
 }

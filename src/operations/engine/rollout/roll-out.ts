@@ -28,14 +28,14 @@ import { Waiting } from "./waiting.ts";
  * Runs each node's task, starting from the state in the journal. Never rejects: failures are part of the result.
  *
  * @param options.endsRound false if more changes follow in the same round
+ * @param options.actions the actions that are already running
  */
 export async function rollOut(
   tasks: readonly NodeTask[],
   execution: Execution,
-  { endsRound = true } = {},
+  { endsRound = true, actions = new RunningActions(tasks, execution) } = {},
 ): Promise<ExecutionResult> {
   const plan = { ...toRollout(tasks, execution), endsDespiteChecks: endsRound && !hasFollowUp(execution) };
-  const actions = new RunningActions(tasks, execution);
   const waiting = new Waiting(execution);
   const checkJobs = new CheckJobs(execution);
 
@@ -56,15 +56,40 @@ export async function rollOut(
   return { ...result, bug: result.bug ?? actions.bug };
 }
 
+/**
+ * Runs the work between two rollouts beside `guardNetworkChange`. If the guard undoes a change, the work is aborted.
+ *
+ * @returns the work's value, or else the result of the operation
+ */
+export async function betweenRollouts<T>(
+  work: (execution: Execution) => Promise<T>,
+  execution: Execution,
+): Promise<T | ExecutionResult> {
+  const actions = new RunningActions([], execution);
+  const intervention = new AbortController();
+  try {
+    using _guard = guardNetworkChange(actions, execution, () => intervention.abort());
+    const value = await work({ ...execution, signal: AbortSignal.any([execution.signal, intervention.signal]) });
+    if (!intervention.signal.aborted) return value;
+  } catch (error) {
+    if (!intervention.signal.aborted) throw error;
+  }
+  return rollOut([], execution, { endsRound: false, actions });
+}
+
 async function runUntilEnd(plan: Rollout, activity: Activity, execution: Execution) {
   const { actions, waiting } = activity;
   const { journal, clock, signal } = execution;
   const reader = createStateReader(plan, activity, execution);
-  using guard = guardNetworkChange(actions, execution);
+  let isOutdated = false;
+  using _guard = guardNetworkChange(actions, execution, () => {
+    isOutdated = true;
+  });
   let state = await reader.readAll();
 
   for (;;) {
-    if (guard.takeIntervention()) {
+    if (isOutdated) {
+      isOutdated = false;
       state = await reader.readAll();
       continue;
     }
@@ -124,6 +149,8 @@ async function act(
 ) {
   const { plan, actions, waiting, checkJobs } = loop;
   if (outdatesChecks(next, plan, state)) await checkJobs.reset();
+  // The guard has found a failure since the decision.
+  if (actions.failures.size > state.failures.size) return;
 
   if (next.kind === "blame") actions.blame(next.nodes, next.failure);
   else if (next.kind === "reopen") for (const name of next.nodes) execution.journal.note(name, { kind: "reopen" });
