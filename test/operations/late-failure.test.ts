@@ -111,9 +111,43 @@ describe("a change that takes a verified node offline", () => {
       if (isDue) world.at("w1").broken.follow([{ part: "network" }]);
     };
 
-    await operate("sync --accept-downtime", { onOperation });
+    const result = await operate("sync --accept-downtime", { onOperation });
 
-    expect([world.reboots, changed()]).toEqual([[], ["w1"]]);
+    expect([world.reboots, changed(), statesOf(result)["w1"]]).toEqual([[], ["w1"], "failed"]);
+    expect(result?.progress.reason?.message).toMatch(/^w1 became unhealthy .* rolled back on w2, w3, m1\./);
+  });
+
+  it("doesn't reboot that node during the rollbacks, if it comes back", async () => {
+    const { world, operate, changed } = await failingLate(
+      syncing({}, { documents: routingRule, machine: needsReboot }),
+    );
+    let isCutOff = false;
+    const onOperation = ({ nodes: [first] }: OperationProgress) => {
+      if (isCutOff || changed().length < 4 || first?.steps.at(-1)?.name !== "drain") return;
+      isCutOff = true;
+      world.cutOff("w1", 25_000);
+    };
+
+    const result = await operate("sync --accept-downtime", { onOperation });
+
+    const steps = result?.progress.nodes.flatMap((node) => (node.state === "reverted" ? node.steps : [])) ?? [];
+    const reboot = result?.progress.nodes[0]?.steps.find(({ name }) => name === "reboot");
+    expect(statesOf(result)).toMatchObject({ w2: "reverted", w3: "reverted", m1: "reverted" });
+    expect(reboot?.startedAt ?? Infinity).toBeGreaterThanOrEqual(Math.max(...steps.map(({ endedAt = 0 }) => endedAt)));
+  });
+
+  it("doesn't list a node as failed because the undo has ended its image pull", async () => {
+    const machine = "  registries:\n    mirrors:\n      factory.talos.dev: { endpoints: [https://mirror.example] }\n";
+    const { world, operate } = await failingLate(syncing({}, { documents: routingRule, machine, talos: "v1.13.9" }));
+    world.pullMs = 90_000;
+    world.pulled.add(`w1 factory.talos.dev/metal-installer/${"a".repeat(64)}:v1.13.9`);
+    const onOperation = ({ steps }: OperationProgress) => {
+      if (steps.at(-1)?.name === "pull") world.at("w1").broken.follow([{ part: "network" }]);
+    };
+
+    const result = await operate("sync --accept-downtime", { onOperation });
+
+    expect(statesOf(result)).toMatchObject({ w1: "failed", w2: "reverted", w3: "reverted" });
   });
 
   it("is also undone between two rounds", async () => {

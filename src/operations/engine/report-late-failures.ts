@@ -6,7 +6,7 @@ import type { ClusterObservation, ObservedNode } from "../../health/observation.
 import { shortList } from "../../shared/plain-text.ts";
 import { type Execution, type ExecutionResult, recordFault } from "../execution/execution.ts";
 import { describeLateFailure } from "../rules/changed-nodes.ts";
-import { findLateSymptom } from "../rules/unconfirmed-change.ts";
+import { findLateSymptom, mustBeOnline } from "../rules/unconfirmed-change.ts";
 import { hasBeenChanged } from "../state/node-attempt.ts";
 import { listVerifiedNames } from "../state/operation-record.ts";
 import { readStatus, unreachable } from "./rollout/watch-changed-nodes.ts";
@@ -17,7 +17,9 @@ import { readStatus, unreachable } from "./rollout/watch-changed-nodes.ts";
  */
 export async function reportLateFailures(result: ExecutionResult, execution: Execution): Promise<ExecutionResult> {
   const { journal, observer, signal } = execution;
-  const verified = new Set(listVerifiedNames(journal.current()));
+  const withNetworkChange = new Set(journal.current().networkChangedNodes);
+  const online = journal.nodes().filter((entry) => withNetworkChange.has(entry.name) && mustBeOnline(entry));
+  const verified = new Set([...listVerifiedNames(journal.current()), ...online.map(({ name }) => name)]);
   if (result.reason === undefined || verified.size === 0 || signal.aborted) return result;
 
   const observation = await observer.current();

@@ -17,7 +17,9 @@ export function endAfterUndo(failure: Failure, scope: RolloutScope): Decision | 
   const isLateFailure = failure.action === undefined || undone.some(({ name }) => scope.state.failures.has(name));
   if (undone.length === 0 || !isLateFailure) return undefined;
 
-  const [unreachable] = findDegraded(scope).keys();
+  // A node that was lost during its next task doesn't count as verified.
+  const lost = listNetworkChanged(scope).filter((node) => scope.state.failures.has(node.name) && !isReachable(node));
+  const [unreachable] = [...findDegraded(scope).keys(), ...lost];
   const remaining = unreachable ? listNetworkChanged(scope).filter(keepsNetworkChange).filter(isReachable) : [];
   const message = [
     failure.message,

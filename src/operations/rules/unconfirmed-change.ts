@@ -86,6 +86,6 @@ export function findEndangered(
 }
 
 /** A node's work in a later round, such as an image pull or a drain, only takes it offline with its reboot. */
-function mustBeOnline(entry: NodeRecord): boolean {
+export function mustBeOnline(entry: NodeRecord): boolean {
   return isVerified(entry) || (entry.phase.kind === "changing" && !mayHaveRebooted(entry));
 }

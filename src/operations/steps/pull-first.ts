@@ -39,7 +39,7 @@ export async function pullFirst(wanted: readonly ImagePull[], execution: Executi
     });
     return undefined;
   } catch (error) {
-    return pauseOrFail(error, execution, failedNode);
+    return pauseOrFail(error, execution, execution.signal.aborted ? undefined : failedNode);
   }
 }
 

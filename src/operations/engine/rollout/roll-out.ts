@@ -70,6 +70,7 @@ export async function betweenRollouts<T>(
   try {
     using _guard = guardNetworkChange(actions, execution, () => intervention.abort());
     const value = await work({ ...execution, signal: AbortSignal.any([execution.signal, intervention.signal]) });
+    if (actions.bug !== undefined) throw actions.bug;
     if (!intervention.signal.aborted) return value;
   } catch (error) {
     if (!intervention.signal.aborted) throw error;
