@@ -1,9 +1,9 @@
 /** Finds the changes that can cut a node off the network, and separates them from the rest of a config. */
 
 import { networkFields } from "../talos/fields/network-fields.ts";
-import { without, withValue } from "../talos/forms/values.ts";
+import { build, without, withValue } from "../talos/forms/values.ts";
 import { nodeAt } from "../talos/tree/config-node.ts";
-import { type ConfigDocument, type MachineConfig, rootDocument } from "../talos/tree/machine-config.ts";
+import { type ConfigDocument, type MachineConfig, rootDocument, toDocument } from "../talos/tree/machine-config.ts";
 import { touchedBy } from "./delayed-changes.ts";
 import type { DocumentDiff } from "./node-diff.ts";
 
@@ -43,4 +43,9 @@ export function withNetworkOf(desired: MachineConfig, live: MachineConfig): Mach
     .filter((document) => !isNetworkDocument(document))
     .map((document) => (document.id.kind === undefined ? withDesiredFields(document) : document));
   return { documents: [...kept, ...desired.documents.filter(isNetworkDocument)] };
+}
+
+/** Returns a config that has only the network settings. */
+export function extractNetwork(config: MachineConfig): MachineConfig {
+  return withNetworkOf(config, { documents: [toDocument(build({}))] });
 }

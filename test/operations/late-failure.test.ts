@@ -314,20 +314,16 @@ describe("a verified node that fails for another reason", () => {
     expect(scene.changed()).toHaveLength(4);
   });
 
-  it("names the command that repeats a network round, and the nodes that keep its change", async () => {
+  it("names the command that repeats a network round", async () => {
     const options = syncing({}, { documents: routingRule, machine: needsReboot });
-    const cutOffFor = async (ms: number) => {
-      const scene = await failingLate(options);
-      const result = await scene.operate(
-        "sync --accept-downtime",
-        atStep("w3", "drain", () => scene.world.cutOff("w1", ms)),
-      );
-      return { ...scene, reason: result?.progress.reason };
-    };
+    const { world, operate } = await failingLate(options);
 
-    expect((await cutOffFor(600_000)).reason?.message).toContain("The network change is still applied to w2, w3.");
-    const { reason, operate } = await cutOffFor(35_000);
-    expect(reason?.hint).toMatch(/^Run `<command>`/);
+    const result = await operate(
+      "sync --accept-downtime",
+      atStep("w3", "drain", () => world.cutOff("w1", 35_000)),
+    );
+
+    expect(result?.progress.reason?.hint).toMatch(/^Run `<command>`/);
     expect(outcomeOf(await operate("sync --accept-downtime"))).toBe("succeeded");
   });
 

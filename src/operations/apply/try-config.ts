@@ -9,22 +9,16 @@
  */
 
 import { UserError } from "../../shared/errors.ts";
-import {
-  factsOf,
-  type NodeContext,
-  type NodeView,
-  type StepContext,
-  type WaitContext,
-} from "../execution/node-task.ts";
-import { apiSeconds, poll } from "../execution/poll.ts";
-import { LateFailureError, UnhealthyNodeError } from "../execution/unhealthy-node.ts";
+import { factsOf, type NodeContext, type NodeView, type StepContext } from "../execution/node-task.ts";
+import { poll } from "../execution/poll.ts";
+import { UnhealthyNodeError } from "../execution/unhealthy-node.ts";
 import { limitOf } from "../rules/obstacles.ts";
 import { confirmsFirst } from "../rules/revert-strategy.ts";
 import { hasSentConfig } from "../state/node-attempt.ts";
 import { openChangeOf } from "../state/operation-record.ts";
-import { unhealthy } from "../steps/unhealthy.ts";
-import { type ConfigChange, compareActive, configUnknown } from "../steps/verify-config.ts";
-import { isLockedOut, lockedOut } from "../steps/verify-effects.ts";
+import { saveTriedConfig } from "../steps/save-tried-config.ts";
+import { type ConfigChange, compareActive } from "../steps/verify-config.ts";
+import { requireReachable } from "../steps/verify-effects.ts";
 import { restartStages, watchSeconds } from "../steps/verify-node.ts";
 
 /** The share of an explicit try timeout that verification may use. The rest is reserved for confirming. */
@@ -35,8 +29,6 @@ const confirmSeconds = 90;
 const resumedConfirmSeconds = 15;
 /** The gates get at least this long to pass, even if the try ends earlier. */
 const minGateSeconds = 60;
-/** How long to wait for an unreachable node before confirming. */
-const reconnectSeconds = 120;
 const noDeadline = Number.POSITIVE_INFINITY;
 
 /** Checks whether mode auto uses try mode for any change. Talos' rollback must not restore the config of another try. */
@@ -94,11 +86,6 @@ function scheduleTry({ node, limits, clock }: NodeContext, { restarts }: ConfigC
   return { revertAfterSeconds, revertsAt, endsAt };
 }
 
-async function requireReachable(context: WaitContext): Promise<void> {
-  const tryConnect = async () => ((await isLockedOut(context)) ? undefined : true);
-  if (!(await poll(tryConnect, context, apiSeconds))) throw unhealthy(context.node, [lockedOut]);
-}
-
 /**
  * Applies the config in try mode, and returns the node's warnings.
  *
@@ -146,21 +133,8 @@ export async function resumeTry(context: NodeContext, config: Uint8Array): Promi
   await confirm(context, config, revertsAt);
 }
 
-/**
- * Makes the tried config permanent.
- * @param revertsAt when Talos rolls the config back, in milliseconds by `clock.now()`
- */
-async function confirm(context: StepContext, config: Uint8Array, revertsAt: number): Promise<void> {
-  const { node, ports, signal } = context;
-  await context.write({ step: "confirm", config }, async () => {
-    const seconds = Math.min(reconnectSeconds, (revertsAt - context.clock.now()) / 1000);
-    const active = await poll(() => compareActive(context, config), context, seconds);
-    // Confirming a config that the node has reverted would apply it again, permanently.
-    if (context.clock.now() >= revertsAt || active === "different") throw tryExpiredError(node.name);
-    if (active === undefined) throw configUnknown(context);
-
-    await ports.nodeControl.apply(node, { config, mode: "no-reboot" }, { signal });
-  });
+function confirm(context: StepContext, config: Uint8Array, revertsAt: number): Promise<void> {
+  return context.write({ step: "confirm", config }, () => saveTriedConfig(context, config, revertsAt));
 }
 
 /** Requires the gates to pass before confirming. A config can break other nodes while this node stays healthy. */
@@ -168,24 +142,13 @@ async function requireGates({ node, gate }: NodeContext, waitSeconds = 0): Promi
   try {
     await gate(Math.max(waitSeconds, minGateSeconds));
   } catch (error) {
-    // A failure of a verified node has already undone the config.
-    if (!(error instanceof UserError) || error instanceof LateFailureError) throw error;
+    if (!(error instanceof UserError)) throw error;
 
     const code = "gate_refused";
     const { hint } = error;
     const message = `Cannot confirm the config on ${node.name}. ${error.message}`;
     throw new UnhealthyNodeError(message, { code, hint, node, symptoms: [{ kind: "elsewhere", text: message }] });
   }
-}
-
-function tryExpiredError(name: string): UserError {
-  return new UserError(
-    `Try mode ended on ${name} before the new config was confirmed, so Talos restores the previous config`,
-    {
-      code: "node_failed",
-      hint: "Check the node, then run `<command>`. If you have limited the time of try mode, allow more time.",
-    },
-  );
 }
 
 /** Creates the error for a node that can't enter try mode. See `gateTry` for the reason. */

@@ -1,3 +1,4 @@
+import { type KeyedHash, openKeyedHash } from "../../diff/keyed-hash.ts";
 import { isApiDown } from "../../health/api-outage.ts";
 import { observeCluster } from "../../health/observe-cluster.ts";
 import type { Execution, NextWork } from "../execution/execution.ts";
@@ -7,9 +8,11 @@ import { sealPower } from "../execution/seal-power.ts";
 import { createStorageReader } from "../execution/storage-reader.ts";
 import type { HeldLock } from "../ports/cluster-lock.ts";
 import { ownedBy } from "../rules/rollout-scope.ts";
+import { timeoutReason } from "../rules/wait-or-pause.ts";
 import type { Reason } from "../state/operation.ts";
 import type { OperationContext } from "./open-operation.ts";
 import { repairsApi } from "./planning/plan-repair.ts";
+import { readKey } from "./read-key.ts";
 import { withRedactedDenials, withRedactedErrors } from "./redact-cluster-text.ts";
 import { createJobRedactor } from "./redact-job-text.ts";
 import { createLogRedactor, withNodeOutput, withRedactedWarnings } from "./redact-logs.ts";
@@ -41,6 +44,7 @@ export function createExecution(context: OperationContext, held: HeldLock | unde
   const nodeControl = redacting(withRedactedWarnings(write.nodes, plan.prepared));
   const timing = { clock, signal: context.options.signal };
   const readPauseReason = createPauseReader(context);
+  let key: KeyedHash | undefined;
   const execution: Execution = {
     id,
     cluster: context.spec.cluster,
@@ -67,6 +71,13 @@ export function createExecution(context: OperationContext, held: HeldLock | unde
     underWay: new Set(),
     failing: new Set(),
     previousStates: new Map(),
+    previousNetworks: new Map(),
+    interrupters: new Map(),
+    snapshots: [],
+    readKey: async () => {
+      key ??= openKeyedHash(configs) ?? (await readKey(plan.nodes, access.liveNodes, timing));
+      return key;
+    },
     maxWaitSeconds: (ports.timeLimitSeconds ?? Number.POSITIVE_INFINITY) / 2,
     pulled: new Set(),
     jobs: plan.jobs ?? [],
@@ -78,6 +89,8 @@ export function createExecution(context: OperationContext, held: HeldLock | unde
     signal: context.options.signal,
     stop: context.options.stop,
     reasonToPause: async (next) => {
+      if (execution.lateFailure) return timeoutReason(execution.lateFailure);
+
       const reason = await readPauseReason(next);
       // Without the lock, there is no journal that another run could resume.
       if (reason !== undefined || ports.timeLimit === undefined || held === undefined) return reason;

@@ -43,6 +43,7 @@ import { recordBadChanges } from "./record-bad-changes.ts";
 import { recordInactive } from "./record-inactive.ts";
 import { createProgressRedactor } from "./redact-cluster-text.ts";
 import { reportLateFailures } from "./report-late-failures.ts";
+import { guardChangedNodes } from "./rollout/guard-changed-nodes.ts";
 import { uncordonAfterPause } from "./uncordon-after-pause.ts";
 
 /** Ends the operation before anything changes. */
@@ -158,7 +159,7 @@ function applyStopRequest(result: ExecutionResult, execution: Execution): Execut
 async function discardTemporarySnapshot(
   { state }: ExecutionResult,
   plan: ExecutablePlan,
-  { snapshot, ports }: Execution,
+  { snapshots: [snapshot], ports }: Execution,
 ) {
   const wasPrecaution = plan.intent.nodes.length > 0 && riskOf(plan.prepared.command) !== "destroy";
   const wentWell = state !== "failed" && state !== "cancelled";
@@ -181,7 +182,7 @@ async function storeJournalAndChangeNodes(
     isJournalStored = true;
     if (ports.isUnattended && previous && isLostAgain(previous)) throw interruptedTwiceError(previous);
     if (ports.isUnattended) await awaitRecovery(execution);
-    const result = await plan.changeNodes(execution);
+    const result = await guardChangedNodes(plan.changeNodes, execution);
     if (result.state === "paused") await uncordonAfterPause(plan.prepared.observation, execution);
     return result;
   } catch (error) {

@@ -9,7 +9,7 @@
 import pMap from "p-map";
 import { syncsAll } from "../../chatops/command-table.ts";
 import { type ComparedField, compareFields, isChange, type NodeFields } from "../../diff/compare-fields.ts";
-import { type KeyedHash, openKeyedHash } from "../../diff/keyed-hash.ts";
+import type { KeyedHash } from "../../diff/keyed-hash.ts";
 import { createNameRedactor } from "../../health/create-name-redactor.ts";
 import { shorten } from "../../shared/plain-text.ts";
 import { bugOf, type Execution, type ExecutionResult } from "../execution/execution.ts";
@@ -29,7 +29,6 @@ import { changedNodes } from "./planning/compare-digests.ts";
 import type { ExecutablePlan } from "./planning/executable-plan.ts";
 import { filterByPart, versionsFromCommand } from "./planning/fields-to-set.ts";
 import type { OperatePorts, OperationSpec } from "./planning/operation-spec.ts";
-import { readKey } from "./read-key.ts";
 
 interface RecordedOperation {
   readonly spec: OperationSpec;
@@ -102,7 +101,7 @@ async function describeAttempt(operation: RecordedOperation, execution: Executio
   const { configs } = plan.prepared;
   if (!plan.intent.traits.setsParts) return undefined;
 
-  const hash = openKeyedHash(configs) ?? (await readKey(execution.nodes, execution.ports.liveNodes, execution));
+  const hash = await execution.readKey();
   if (hash === undefined) return undefined;
 
   const before = compareAllFields(configs, hash);

@@ -6,9 +6,10 @@ import type { ClusterObservation, ObservedNode } from "../../health/observation.
 import { shortList } from "../../shared/plain-text.ts";
 import { type Execution, type ExecutionResult, recordFault } from "../execution/execution.ts";
 import { describeLateFailure } from "../rules/changed-nodes.ts";
-import { findLateSymptom, mustBeOnline } from "../rules/unconfirmed-change.ts";
-import { hasBeenChanged } from "../state/node-attempt.ts";
-import { listVerifiedNames } from "../state/operation-record.ts";
+import { mustBeOnline } from "../rules/endangered-nodes.ts";
+import { findLateSymptom, graceSeconds } from "../rules/unconfirmed-change.ts";
+import { hasActivated, hasBeenChanged } from "../state/node-attempt.ts";
+import type { NodeRecord } from "../state/operation-record.ts";
 import { readStatus, unreachable } from "./rollout/watch-changed-nodes.ts";
 
 /**
@@ -17,9 +18,7 @@ import { readStatus, unreachable } from "./rollout/watch-changed-nodes.ts";
  */
 export async function reportLateFailures(result: ExecutionResult, execution: Execution): Promise<ExecutionResult> {
   const { journal, observer, signal } = execution;
-  const withNetworkChange = new Set(journal.current().networkChangedNodes);
-  const online = journal.nodes().filter((entry) => withNetworkChange.has(entry.name) && mustBeOnline(entry));
-  const verified = new Set([...listVerifiedNames(journal.current()), ...online.map(({ name }) => name)]);
+  const verified = new Set(journal.nodes().flatMap((entry) => (hasVerifiedChange(entry) ? entry.name : [])));
   if (result.reason === undefined || verified.size === 0 || signal.aborted) return result;
 
   const observation = await observer.current();
@@ -49,6 +48,12 @@ export async function reportLateFailures(result: ExecutionResult, execution: Exe
   return { ...result, reason: { ...result.reason, message } };
 }
 
+/** A node may also have failed before its work in a later round, or during that work without going down for it. */
+function hasVerifiedChange(entry: NodeRecord): boolean {
+  const hasFailedWhileIdle = entry.phase.kind === "failed" && !hasActivated(entry);
+  return entry.verified !== undefined && (mustBeOnline(entry) || hasFailedWhileIdle);
+}
+
 /** An offline node delays an observation by half a minute, in which the next one may drop off. So ask the others again. */
 async function findSymptomsAtEnd(
   { nodes, kubernetes }: ClusterObservation,
@@ -57,10 +62,9 @@ async function findSymptomsAtEnd(
 ): Promise<ReadonlyMap<string, Symptom | undefined>> {
   const changed = nodes.filter(({ node }) => verified.has(node.name));
   const mayBeOutdated = changed.some(({ reading }) => reading.kind === "problem");
-  const since = execution.clock.now();
   const read = async (observed: ObservedNode) => {
     const symptom = findLateSymptom(observed, kubernetes);
-    const isGone = !symptom && mayBeOutdated && !(await readStatus(observed.node, since, execution));
+    const isGone = !symptom && mayBeOutdated && !(await readStatus(observed.node, graceSeconds, execution));
     return [observed.node.name, isGone ? unreachable : symptom] as const;
   };
   return new Map(await pMap(changed, read, { concurrency: 32 }));

@@ -7,7 +7,7 @@ import type { Wait } from "../rules/rollout.ts";
 import { isRevertOf } from "../rules/rollout-scope.ts";
 import { findLateSymptom } from "../rules/unconfirmed-change.ts";
 import { describeWait } from "../rules/wait-or-pause.ts";
-import { isUndoing, listVerifiedNames, waitingCode } from "../state/operation-record.ts";
+import { listVerifiedNames, waitingCode } from "../state/operation-record.ts";
 import type { Execution } from "./execution.ts";
 import type { NodeView } from "./node-task.ts";
 import { pollCluster } from "./poll-cluster.ts";
@@ -57,9 +57,6 @@ function waitsForVerified(
   const verified = new Set(listVerifiedNames(journal.current()));
   return nodes.flatMap((observed): readonly Wait[] => {
     const { name } = observed.node;
-    if (underWay.has(name) && isUndoing(journal.entry(name)))
-      return [{ obstacle: "others_down", message: `The change is being rolled back on ${name}` }];
-
     const symptom = verified.has(name) && !underWay.has(name) ? findLateSymptom(observed, kubernetes) : undefined;
     return symptom ? [{ obstacle: "others_down", message: describeLateFailure(name, symptom.text) }] : [];
   });

@@ -4,12 +4,14 @@
 
 import type { Cluster, Node } from "../../desired/cluster/cluster.ts";
 import type { KubernetesJob } from "../../desired/config/parse-job.ts";
+import type { KeyedHash } from "../../diff/keyed-hash.ts";
 import type { OperationIntent } from "../../health/intent.ts";
 import type { PodName } from "../../health/probes.ts";
 import type { Departure } from "../../health/storage/ask-storage.ts";
 import { isOutage, UserError } from "../../shared/errors.ts";
 import type { KeptSnapshot } from "../ports/snapshot-store.ts";
 import { isOnlyTimeout } from "../rules/classify-failure.ts";
+import type { LateFailure } from "../rules/rollout.ts";
 import { timeoutReason } from "../rules/wait-or-pause.ts";
 import { mayBeCordoned } from "../state/node-attempt.ts";
 import type { Reason } from "../state/operation.ts";
@@ -45,6 +47,10 @@ export interface Execution extends Timing {
   readonly failing: Set<string>;
   /** Each node's state before this process last changed the node, by node name. */
   readonly previousStates: Map<string, PreviousState>;
+  /** The YAML of each node's network settings before the operation changed them, by node name. */
+  readonly previousNetworks: Map<string, string>;
+  /** Ends a node's action, and discards its result. It has an entry for each action that hasn't been collected. */
+  readonly interrupters: Map<string, AbortController>;
   /** The longest wait for a check. This limit leaves a workflow run enough time for the actual change. */
   readonly maxWaitSeconds: number;
   /** The images that this process has already pulled. Each entry identifies a node and an image. */
@@ -62,8 +68,12 @@ export interface Execution extends Timing {
   readonly stop: AbortSignal;
   /** Returns a reason to pause before the next change, such as a closed maintenance window. */
   readonly reasonToPause?: (next: NextWork) => Promise<Reason | undefined>;
-  /** The etcd snapshot that this run has taken, if any. */
-  snapshot?: KeptSnapshot;
+  /** The etcd snapshots that this run has taken, newest first. */
+  readonly snapshots: KeptSnapshot[];
+  /** Returns the cluster's keyed hash function. Undefined if no control plane node has provided its key. */
+  readonly readKey: () => Promise<KeyedHash | undefined>;
+  /** Set by `guardChangedNodes` once it has undone a change. The operation then starts no more work. */
+  lateFailure?: LateFailure & { readonly undoing: Promise<unknown>; isKnownToRollout?: boolean };
 }
 
 /**

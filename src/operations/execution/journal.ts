@@ -23,6 +23,7 @@ type JournalFields = Partial<
     OperationRecord,
     | "rounds"
     | "networkChangedNodes"
+    | "previousNetworks"
     | "verifiedCountByKind"
     | "firstUnplannedBootAt"
     | "acceptedFailures"
@@ -76,7 +77,7 @@ export interface JournalOptions extends LeaseOptions {
 
 /** Creates an operation's journal, which also holds and releases the lock. Call `open` to store the initial record. */
 export function openJournal(initial: OperationRecord, options: JournalOptions): Journal {
-  const { clock, onChange } = options;
+  const { clock, onChange, signal } = options;
   const openedAt = clock.now();
   let record = initial;
   const writes = new Map<string, readonly StartedWrite[]>();
@@ -99,7 +100,12 @@ export function openJournal(initial: OperationRecord, options: JournalOptions): 
   };
 
   const lease = new JournalLease(options);
-  const save = coalesceSaves((abortable) => lease.store(withWorkedTime, abortable));
+  // Callers share the calls to the Lease, so an interrupted action must not abort them.
+  const save = coalesceSaves(() => lease.store(withWorkedTime, { signal }));
+  const hold = async (caller: Abortable) => {
+    await lease.hold({ signal });
+    caller.signal.throwIfAborted();
+  };
 
   return {
     entry: (name) => record.nodes.find((node) => node.name === name),
@@ -113,23 +119,24 @@ export function openJournal(initial: OperationRecord, options: JournalOptions): 
     },
 
     beginRepair: () => lease.beginRepair(),
-    hold: (abortable) => lease.hold(abortable),
+    hold,
     check: () => lease.check(),
     abortedBy: () => lease.abortedBy(),
     release: () => lease.releaseEarly(),
 
     open: async (abortable) => {
-      await lease.hold(abortable);
-      await save(abortable);
+      await hold(abortable);
+      await save();
     },
     acquire: async ({ takesOver = false, ...abortable }) => {
-      if (await lease.acquireIfMissing(takesOver, abortable)) await save(abortable);
+      if (await lease.acquireIfMissing(takesOver, abortable)) await save();
     },
     write: async (node, write, abortable) => {
-      await lease.hold(abortable);
+      await hold(abortable);
       note(node, { ...write, kind: "write", at: clock.now() });
       record = transitionStatus(record, { kind: "write" });
-      await save(abortable);
+      await save();
+      abortable.signal.throwIfAborted();
       writes.set(node, [...writesOn(node), { step: write.step, hasSucceeded: false }]);
     },
     close: async (event, keepsRecord) => {
@@ -141,13 +148,13 @@ export function openJournal(initial: OperationRecord, options: JournalOptions): 
 }
 
 /** Wraps `store` so that saves run one at a time, and all callers that arrive during a save share the next one. */
-function coalesceSaves(store: (abortable: Abortable) => Promise<void>): typeof store {
+function coalesceSaves(store: () => Promise<void>): typeof store {
   let storing: Promise<unknown> = Promise.resolve();
   let queued: Promise<void> | undefined;
-  return (abortable) => {
+  return () => {
     queued ??= storing.then(() => {
       queued = undefined;
-      return store(abortable);
+      return store();
     });
     storing = queued.catch(() => undefined);
     return queued;

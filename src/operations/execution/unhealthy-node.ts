@@ -21,9 +21,6 @@ export class UnhealthyNodeError extends UserError {
   }
 }
 
-/** Ends the task of a healthy node, whose unconfirmed change was undone because a verified node has failed. */
-export class LateFailureError extends UserError {}
-
 /** Finds an UnhealthyNodeError in an error or its causes. */
 export function findUnhealthy(error: unknown): UnhealthyNodeError | undefined {
   if (error instanceof UnhealthyNodeError) return error;

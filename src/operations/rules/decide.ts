@@ -24,7 +24,6 @@ import {
   toScope,
 } from "./rollout-scope.ts";
 import { startNext } from "./start-next.ts";
-import { hasUnconfirmedChange } from "./unconfirmed-change.ts";
 import { pause, waitForActions, waitOrPause } from "./wait-or-pause.ts";
 
 /**
@@ -33,7 +32,6 @@ import { pause, waitForActions, waitOrPause } from "./wait-or-pause.ts";
  * - `settle`: mark the changed nodes as done once the checks pass.
  * - `reopenDeferred`: once a failed change is fully reverted, verify the nodes that it broke.
  * - If an unhealthy node is next, start its repair, unless the operation was aborted.
- * - If an earlier run left a config in try mode and a verified node has failed, resume that task, which undoes it.
  * - `awaitBrokenChecks`: wait for a check that the last change may have broken.
  * - `cancel`: stop if the operation was aborted.
  * - `watchChanged`: verify a changed node that is unhealthy, has rebooted, or was interrupted.
@@ -52,7 +50,6 @@ export function decide(plan: Rollout, journal: RolloutJournal, state: ObservedSt
   if (urgent !== undefined) return urgent;
   // A repair doesn't wait for other nodes, because it may fix what is wrong with them.
   if (head !== undefined && priorityOf(head, scope) === "repair") return cancel(head, scope) ?? startNextOrFinish();
-  if (head !== undefined && isLeftInTryMode(head, scope) && findDegraded(scope).size > 0) return startNextOrFinish();
 
   return (
     awaitBrokenChecks(scope, now) ??
@@ -62,10 +59,6 @@ export function decide(plan: Rollout, journal: RolloutJournal, state: ObservedSt
     settleApps(scope) ??
     startNextOrFinish()
   );
-}
-
-function isLeftInTryMode({ name, entry }: RolloutNode, { plan, journal, state }: RolloutScope): boolean {
-  return state.statuses.get(name) === "started" && hasUnconfirmedChange(entry, journal, plan.settings);
 }
 
 /** Marks the verified nodes as done and updates the check baseline, if no check has become worse. */

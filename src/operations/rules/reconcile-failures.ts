@@ -34,25 +34,26 @@ import {
 
 /** Returns the next decision after a failed action or an interrupted revert, and otherwise undefined. */
 export function reconcileFailures(scope: RolloutScope, now: number): Decision | undefined {
-  const { failures, running, isFailing } = scope.state;
+  const { failures, running, isFailing, lateFailure } = scope.state;
   const reverts = idleNodes(scope).filter((node) => needsRevert(node, scope));
   const unhindered = reverts.filter(({ name }) => !scope.state.heldBack?.has(name));
   if (unhindered.length > 0) return startReverts(unhindered, scope);
   if (reverts.length > 0) return resumeHeldReverts(reverts, scope, now);
 
   const hasRunningRevert = [...running].some((name) => scope.nodes.get(name)?.entry.phase.kind === "reverting");
-  if (failures.size === 0 && !isFailing && !hasRunningRevert) return undefined;
+  if (failures.size === 0 && !isFailing && !hasRunningRevert && !lateFailure) return undefined;
   if (running.size > 0) return waitForActions;
+
+  // A tolerated failure, such as a timeout, is no evidence against the change, and only pauses the operation.
+  const serious = new Map([...failures].filter(([name, failure]) => !isTolerated(name, failure, scope)));
+  if (serious.size === 0 && lateFailure) return watchBroken(scope) ?? endAfterUndo(lateFailure, scope);
 
   // Only a running action can be failing or reverting, so at least one failure has been recorded by now.
   const [first] = failures.values();
-  // A tolerated failure, such as a timeout, is no evidence against the change, and only pauses the operation.
-  const serious = new Map([...failures].filter(([name, failure]) => !isTolerated(name, failure, scope)));
-  const areAllTolerated = first !== undefined && serious.size === 0;
-  if (!areAllTolerated)
+  if (first === undefined || serious.size > 0)
     return blameRestOfBatch(scope, now) ?? handleEarlierNodes(serious, scope) ?? waitOrStop(serious, scope, now);
   // Check the earlier nodes before pausing. The timeout may be due to an earlier node that the change broke.
-  return watchBroken(scope) ?? endAfterUndo(first, scope) ?? pauseOnceAppsStart(timeoutReason(first), scope, now);
+  return watchBroken(scope) ?? pauseOnceAppsStart(timeoutReason(first), scope, now);
 }
 
 /**
@@ -116,8 +117,6 @@ function needsRevert(node: RolloutNode, scope: RolloutScope): boolean {
   const { failures, running } = scope.state;
   const failure = failures.get(node.name);
   if (failure === undefined) return node.entry.phase.kind === "reverting";
-  // `undoUnconfirmed` has begun the revert, and the failure is another node's.
-  if (isUndoing(node.entry) && failure.action === "change") return true;
   return canRevert(node, failure, scope) && (failure.action !== "watch" || running.size === 0);
 }
 
@@ -136,7 +135,8 @@ function startReverts(nodes: readonly RolloutNode[], scope: RolloutScope): Decis
   };
 
   // Either this run's task reboots the runner's node, or an earlier run did and the revert has to reboot it again.
-  const endsRunner = (node: RolloutNode) => node.takesRunnerDown || revertRebootsRunner(node, scope);
+  const endsRunner = (node: RolloutNode) =>
+    (node.takesRunnerDown && !isUndoing(node.entry)) || revertRebootsRunner(node, scope);
   // Without a failure in this run, the revert was started by an earlier run.
   const isInterrupted = ({ name }: RolloutNode) => !state.failures.has(name);
   const runnerNode = nodes.find((node) => endsRunner(node) && isInterrupted(node));

@@ -56,6 +56,7 @@ export interface ObservedState {
   readonly isFailing: boolean;
   /** The failures by node name, oldest first. */
   readonly failures: ReadonlyMap<string, Failure>;
+  readonly lateFailure?: LateFailure;
   /** Set if a user has aborted the operation. */
   readonly stop?: Reason;
   /** Set if no new work may start, such as outside a maintenance window. */
@@ -80,6 +81,17 @@ export interface Failure extends Reason {
   readonly symptoms?: readonly Symptom[];
   /** The name of the `operations` timeout that expired. */
   readonly limit?: string;
+}
+
+/** A verified node has failed, and the guard has begun to undo a change on other nodes. */
+export interface LateFailure {
+  /** The node that has failed. */
+  readonly name: string;
+  readonly message: string;
+  /** The undo includes a network change that the other nodes had confirmed. */
+  readonly withNetwork: boolean;
+  /** The node has failed in an earlier run too. */
+  readonly isRepeat: boolean;
 }
 
 export type Action =

@@ -5,12 +5,12 @@
  * the rule in try mode. w2 must lose the rule while it is still reachable, without waiting to find out why w1 is gone.
  */
 
-import type { Node, OperationSettings } from "../../desired/cluster/cluster.ts";
+import type { OperationSettings } from "../../desired/cluster/cluster.ts";
 import { findSymptoms } from "../../health/node-conditions.ts";
 import type { Symptom } from "../../health/node-symptoms.ts";
 import type { KubernetesReading, ObservedNode } from "../../health/observation.ts";
 import { hasSentConfig, mayHaveRebooted } from "../state/node-attempt.ts";
-import { isVerified, type NodeRecord, type OperationRecord, revertsWithoutReboot } from "../state/operation-record.ts";
+import type { NodeRecord } from "../state/operation-record.ts";
 import { isRevertOf, type RolloutJournal } from "./rollout-scope.ts";
 
 /**
@@ -50,42 +50,4 @@ export const graceSeconds = 15;
  */
 export function graceSecondsOf({ kind, name }: Symptom): number {
   return kind === "static-pod" && name !== "kube-apiserver" ? 60 : graceSeconds;
-}
-
-/**
- * Maps each node that shows whether a network change lasts to the *endangered* nodes, which have confirmed that change
- * since. They have had it for less time, and couldn't be rolled back once they have dropped off too.
- *
- * Only the first node of each role counts. If an earlier one still works, the failure probably has another cause.
- * A reboot can start a fault's delay over, so the first node that hasn't rebooted since counts too.
- * @param busy the names of the nodes with a running action, which can't start another
- */
-export function findEndangered(
-  { networkChangedNodes = [], nodes: entries }: Pick<OperationRecord, "networkChangedNodes" | "nodes">,
-  nodes: readonly Node[],
-  { autoRevert }: OperationSettings,
-  busy: Pick<ReadonlySet<string>, "has">,
-): ReadonlyMap<Node, readonly Node[]> {
-  if (!autoRevert || networkChangedNodes.length < 2) return new Map();
-
-  const byName = new Map(nodes.map((node) => [node.name, node]));
-  const changed = networkChangedNodes.flatMap((name) => byName.get(name) ?? []);
-  const records = new Map(entries.map((entry) => [entry.name, entry]));
-  const whose = (test: (entry: NodeRecord) => boolean) => (node: Node) => {
-    const entry = records.get(node.name);
-    return entry !== undefined && test(entry);
-  };
-
-  const firstOfRoles = [...Map.groupBy(changed, ({ role }) => role).values()].flatMap((peers) => [
-    ...peers.slice(0, 1).filter(whose(mustBeOnline)),
-    ...peers.filter(whose((entry) => mustBeOnline(entry) && !entry.revertible?.hasRebooted)).slice(0, 1),
-  ]);
-  const canUndo = whose((entry) => isVerified(entry) && revertsWithoutReboot(entry) && !busy.has(entry.name));
-  const after = (first: Node) => changed.slice(changed.indexOf(first) + 1).filter(canUndo);
-  return new Map(firstOfRoles.map((first) => [first, after(first)] as const).filter(([, later]) => later.length > 0));
-}
-
-/** A node's work in a later round, such as an image pull or a drain, only takes it offline with its reboot. */
-export function mustBeOnline(entry: NodeRecord): boolean {
-  return isVerified(entry) || (entry.phase.kind === "changing" && !mayHaveRebooted(entry));
 }

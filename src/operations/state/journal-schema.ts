@@ -81,6 +81,8 @@ export const phaseSchema = z.discriminatedUnion("kind", [
     /** The change broke this node (`harm`), may have broken it (`inconclusive`), or broke another node. */
     cause: z.enum(["harm", "inconclusive", "other-node"]),
     failure: z.string(),
+    /** The node also gets its settings from `previousNetworks` back. */
+    withNetwork: z.optional(z.boolean()),
     ...openChangeSchema.shape,
   }),
 ]);
@@ -257,8 +259,10 @@ export const journalSchema = storedObject({
   nodes: z.array(nodeSchema),
   /** The remaining rounds of a sync. The phases in `nodes` belong to the first of these rounds. */
   rounds: z.optional(z.array(roundSchema)),
-  /** The nodes that have passed verification with a network change, in that order. */
+  /** The nodes that have passed verification with a network change, in that order, until it is undone there. */
   networkChangedNodes: z.optional(texts),
+  /** The nodes' network settings from before that change, from `sealNetworks`. */
+  previousNetworks: z.optional(z.string()),
   /** The number of verified nodes, by `kindOfChange`. Batches of workers grow with this number. */
   verifiedCountByKind: z.record(z.string(), z.int()),
   /**

@@ -2,7 +2,14 @@
 
 import { components } from "../../talos/images/kubernetes-images.ts";
 import type { WorkName, WriteStep } from "./operation.ts";
-import { type Attempt, isFinished, type NodeRecord, type OperationRecord, openChangeOf } from "./operation-record.ts";
+import {
+  type Attempt,
+  isFinished,
+  isUndoing,
+  type NodeRecord,
+  type OperationRecord,
+  openChangeOf,
+} from "./operation-record.ts";
 
 interface StepEffect extends Partial<Pick<Attempt, "hasChanged" | "hasInstalled" | "cordon" | "config" | "etcd">> {
   readonly disruptsBy?: NonNullable<Attempt["disruption"]>["by"];
@@ -58,6 +65,11 @@ type Attempted = Pick<NodeRecord, "attempt"> | undefined;
 export function mayHaveRebooted(entry: Attempted): boolean {
   const by = entry?.attempt?.disruption?.by;
   return by === "reboot" || by === "rollback" || by === "upgrade";
+}
+
+/** A revert may only reboot a node that the change has rebooted, and never for the failure of another node. */
+export function mayRebootToRevert(entry: NodeRecord | undefined): boolean {
+  return mayHaveRebooted(entry) && !isUndoing(entry);
 }
 
 /** Checks whether the current work may have applied a config to the node. */

@@ -25,6 +25,7 @@ import {
   type NodePhase,
   type NodeRecord,
   openChangeOf,
+  undoesNetwork,
 } from "./operation-record.ts";
 
 export type NodeEvent =
@@ -110,6 +111,8 @@ interface Revert {
   readonly cause: RevertCause;
   readonly failure: string;
   readonly before: Baseline | undefined;
+  /** Once it is set, it stays until the revert ends. */
+  readonly withNetwork?: boolean;
 }
 
 const unfinishedPhases = ["pending", "handed-over", "changing", "failed", "reverted"] as const;
@@ -335,10 +338,13 @@ function fail(entry: NodeRecord): NodeRecord {
   };
 }
 
-function revert(entry: NodeRecord, { cause, failure, before }: Revert): NodeRecord {
-  const phase = { ...openChangeOf(entry), work: entry.phase.work, kind: "reverting", cause, failure, before } as const;
+function revert(entry: NodeRecord, event: Revert): NodeRecord {
+  const { work } = entry.phase;
+  const { cause, failure, before } = event;
+  const withNetwork = event.withNetwork || undoesNetwork(entry) || undefined;
+  const phase = { ...openChangeOf(entry), work, kind: "reverting", cause, failure, before, withNetwork } as const;
   // Record the reboot of a change from an earlier round, because a revert may only reboot if the change did.
-  const hasEarlierReboot = entry.revertible?.hasRebooted && !mayHaveRebooted(entry);
+  const hasEarlierReboot = cause !== "other-node" && entry.revertible?.hasRebooted && !mayHaveRebooted(entry);
   // The time of that reboot is unknown. With 0, its boot timeout has long expired.
   const attempt = hasEarlierReboot ? withStep(entry.attempt, "reboot", 0) : entry.attempt;
   return { ...entry, phase, attempt, revertible: undefined };

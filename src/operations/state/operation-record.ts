@@ -62,6 +62,11 @@ export function isUndoing(record: NodeRecord | undefined): boolean {
   return record?.phase.kind === "reverting" && record.phase.cause === "other-node";
 }
 
+/** Checks whether the node's revert includes a network change that it had confirmed. */
+export function undoesNetwork(record: NodeRecord | undefined): boolean {
+  return record?.phase.kind === "reverting" && record.phase.withNetwork === true;
+}
+
 /** Checks whether a node has rebooted since its verification. False during a change, or if a boot ID is unknown. */
 export function isUnplannedBoot(record: NodeRecord, boot: string | undefined): boolean {
   const expected = openChangeOf(record) ? undefined : record.verified?.boot;

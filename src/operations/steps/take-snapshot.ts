@@ -14,7 +14,7 @@ const needsNewName = (error: unknown) => error instanceof NameTakenError;
 
 /** Takes the snapshot that is due before the first control plane node changes. */
 export async function snapshotOnce(observation: ClusterObservation, execution: Execution): Promise<void> {
-  if (execution.cluster.snapshots.beforeControlPlanes && !execution.snapshot) {
+  if (execution.cluster.snapshots.beforeControlPlanes && execution.snapshots.length === 0) {
     await takeSnapshot(observation, execution);
   }
 }
@@ -25,12 +25,13 @@ export async function snapshotOnce(observation: ClusterObservation, execution: E
  * The store retries its upload during an outage. If a failed upload leaves the name taken, a new snapshot is made.
  */
 export async function takeSnapshot(observation: ClusterObservation, execution: Execution): Promise<void> {
-  execution.snapshot = await execution.progress.step(undefined, "snapshot", (detail) =>
+  const kept = await execution.progress.step(undefined, "snapshot", (detail) =>
     withTransferTimeout("The snapshot", execution, execution.cluster.operations.installSeconds, (signal) => {
       const save = () => saveFromFirst(rankMembers(observation), { ...execution, signal }, detail);
       return retryOutage(save, { clock: execution.clock, signal, intervalMs: retakeMs, detail }, needsNewName);
     }),
   );
+  execution.snapshots.unshift(kept);
 }
 
 /** Tries the nodes in order until a snapshot has been saved. */

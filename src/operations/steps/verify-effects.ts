@@ -7,6 +7,8 @@ import { kubernetesUnreachableSymptom, type Symptom } from "../../health/node-sy
 import type { NodeFacts } from "../../health/observation.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { WaitContext } from "../execution/node-task.ts";
+import { apiSeconds, poll } from "../execution/poll.ts";
+import { unhealthy } from "./unhealthy.ts";
 
 type EffectWatch = Pick<WaitContext, "node" | "ports" | "kubernetesName" | "before" | "signal">;
 
@@ -15,7 +17,7 @@ export interface EffectSample {
   readonly mismatches: readonly Mismatch[];
 }
 
-export const lockedOut: Symptom = { kind: "locked-out", text: "it doesn't accept new connections from this runner" };
+const lockedOut: Symptom = { kind: "locked-out", text: "it doesn't accept new connections from this runner" };
 
 /**
  * Compares a node's config with its running state. `findBlockingMismatches` decides which mismatches are symptoms.
@@ -44,9 +46,15 @@ export async function sampleEffects(
 }
 
 /** Checks whether the change has closed a route by which a new run would reach the node. */
-export async function isLockedOut({ node, before, ports, signal }: EffectWatch): Promise<boolean> {
+async function isLockedOut({ node, before, ports, signal }: EffectWatch): Promise<boolean> {
   if (before?.endpoints === undefined) return false;
   return !(await ports.components.acceptsConnection(node, before.endpoints, { signal }));
+}
+
+/** Waits until the node accepts a new connection. @throws UnhealthyNodeError */
+export async function requireReachable(context: WaitContext): Promise<void> {
+  const tryConnect = async () => ((await isLockedOut(context)) ? undefined : true);
+  if (!(await poll(tryConnect, context, apiSeconds))) throw unhealthy(context.node, [lockedOut]);
 }
 
 /** Builds the input for `findMismatches`. Kubernetes is omitted if the node's task started without it. */

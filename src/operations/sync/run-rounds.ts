@@ -3,7 +3,7 @@
 import type { OperationIntent } from "../../health/intent.ts";
 import type { ReadAccess } from "../engine/planning/operation-spec.ts";
 import { orderNodes, type RunnerNode } from "../engine/planning/order-nodes.ts";
-import { betweenRollouts, rollOut } from "../engine/rollout/roll-out.ts";
+import { rollOut } from "../engine/rollout/roll-out.ts";
 import { type Execution, type ExecutionResult, pauseOrFail } from "../execution/execution.ts";
 import { type NodeTask, unplanned } from "../execution/node-task.ts";
 import { isOwnConfig } from "../rules/own-config.ts";
@@ -42,9 +42,7 @@ export async function runRounds(plan: SyncPlan, execution: Execution): Promise<E
     const [round, ...later] = rounds;
     if (round === undefined) return compareAgain(plan, execution);
 
-    const result = await runRound(round, rounds, plan, execution).catch((error: unknown) =>
-      pauseOrFail(error, execution),
-    );
+    const result = await runRound(round, plan, execution).catch((error: unknown) => pauseOrFail(error, execution));
     if (result.state !== "succeeded") return result;
     journal.update({ rounds: later });
     journal.noteAll({ kind: "advance", work: workOf(later) });
@@ -56,22 +54,14 @@ function isRepairRound({ nodes, isRevert }: Round, { repairs = [] }: OperationIn
   return isRevert || nodes.every((name) => repairs.includes(name));
 }
 
-async function runRound(
-  round: Round,
-  rounds: readonly Round[],
-  sync: SyncPlan,
-  execution: Execution,
-): Promise<ExecutionResult> {
-  const prepare = async (guarded: Execution) => {
-    const pulls = isRepairRound(round, sync.intent) ? undefined : planPulls(rounds, sync.forecasts);
-    const pullFailure = pulls && (await pullFirst(pulls, guarded));
-    return pullFailure ?? { tasks: round.kind === "kubernetes" ? [] : await planTasks(round, sync, guarded) };
-  };
-  const prepared = await betweenRollouts(prepare, execution);
-  if (!("tasks" in prepared)) return prepared;
+async function runRound(round: Round, sync: SyncPlan, execution: Execution): Promise<ExecutionResult> {
+  const { rounds = [] } = execution.journal.current();
+  const pulls = isRepairRound(round, sync.intent) ? undefined : planPulls(rounds, sync.forecasts);
+  const pullFailure = pulls && (await pullFirst(pulls, execution));
+  if (pullFailure) return pullFailure;
   if (round.kind === "kubernetes") return runKubernetesRound(round.version, sync, execution);
 
-  const { tasks } = prepared;
+  const tasks = await planTasks(round, sync, execution);
   execution.intent = {
     traits: sync.intent.traits,
     consents: execution.intent.consents,

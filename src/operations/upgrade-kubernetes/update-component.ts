@@ -55,7 +55,7 @@ export function updateComponent(plan: KubernetesNodePlan, target: ComponentTarge
         detail(title);
         if (config)
           await context.ports.nodeControl.apply(node, { config, mode: "no-reboot" }, { signal: context.signal });
-        await waitUntilRunning(context, plan, target, execution, (problem, deadline) =>
+        await waitUntilRunning(context, plan, target, { ...execution, signal: context.signal }, (problem, deadline) =>
           detail(`${title}: ${problem}`, deadline),
         );
         detail(title);

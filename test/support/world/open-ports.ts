@@ -488,7 +488,8 @@ function nodeControl(world: World, process: Process, { changing, underLock }: Wr
     apply: (node, { config, mode, dryRun = false, revertAfterSeconds = 60 }) =>
       act(node, dryRun ? "dry-run" : `apply-${mode}`, (one) => {
         requireValid(config, one);
-        const needsReboot = Buffer.from(config).includes("needs-reboot");
+        const needsReboot =
+          Buffer.from(config).includes("needs-reboot") && !String(one.config).includes("needs-reboot");
         const resolved = mode === "auto" ? (needsReboot ? "reboot" : "no-reboot") : mode;
         if (dryRun) return { resolved, warnings: [] };
         one.endTry?.();

@@ -42,6 +42,8 @@ export function syncing(live: ConfigValues, desired: ConfigValues) {
   };
 }
 
+/** Gives the cluster a key, without which the journal can't keep the previous network settings. */
+export const machineToken = "  token: abcdef.0123456789abcdef\n";
 export const needsReboot = "  env:\n    MARK: needs-reboot\n";
 export const needsNoReboot = '  sysctls:\n    vm.max_map_count: "2"\n';
 export const since112 = "---\napiVersion: v1alpha1\nkind: ResolverConfig\nnameservers:\n  - address: 10.0.0.53\n";

@@ -13,8 +13,13 @@ import { bootedSystem } from "../../state/booted-system.ts";
 import { type NodeEvent, newEntry, transition } from "../../state/node-lifecycle.ts";
 import { keptConfigs, type NodeRecord, shortHash, shortParts } from "../../state/operation-record.ts";
 import type { ExecutablePlan } from "../planning/executable-plan.ts";
+import { encodeNetwork } from "../rollout/previous-networks.ts";
+import { listNetworkTasks } from "./gate-network.ts";
 
-type JournalPlan = Pick<ExecutablePlan, "prepared" | "rounds" | "acceptedFailures" | "acceptedHolds"> & {
+type JournalPlan = Pick<
+  ExecutablePlan,
+  "prepared" | "rollouts" | "rounds" | "nodesToRevert" | "acceptedFailures" | "acceptedHolds"
+> & {
   readonly intent: Pick<OperationIntent, "nodes">;
 };
 
@@ -26,7 +31,7 @@ const typicalHashes = Array.from({ length: 16 }, (_, index) => sha256(`ability $
 
 /** Reports an error if the plan's journal could exceed the size limit. */
 export function gateJournalSize(plan: JournalPlan): readonly GateFinding[] {
-  const json = JSON.stringify(worstCaseJournal(plan));
+  const json = JSON.stringify(worstCaseJournal(plan, packNetworks(plan)));
   if (json.length <= maxPlainBytes) return [];
 
   const usedShare = Math.max(
@@ -43,7 +48,10 @@ export function gateJournalSize(plan: JournalPlan): readonly GateFinding[] {
 }
 
 /** Builds a synthetic journal that is as large as the real journal can become. */
-function worstCaseJournal({ prepared, intent, rounds = [], acceptedFailures, acceptedHolds }: JournalPlan) {
+function worstCaseJournal(
+  { prepared, intent, rounds = [], acceptedFailures, acceptedHolds }: JournalPlan,
+  previousNetworks: string | undefined,
+) {
   const readings = new Map(prepared.observation.nodes.map(({ node, reading }) => [node.name, reading]));
   const nodes = intent.nodes.map((planned, index): NodeRecord => {
     const reading = readings.get(planned.node.name);
@@ -65,7 +73,17 @@ function worstCaseJournal({ prepared, intent, rounds = [], acceptedFailures, acc
     nodes,
     formerPodHosts,
     networkChangedNodes: formerPodHosts,
+    previousNetworks,
   };
+}
+
+/** Returns a text that is as long as the encrypted network settings, and compresses no better. */
+function packNetworks(plan: JournalPlan): string | undefined {
+  const changed = new Set(listNetworkTasks(plan).map(({ intent }) => intent.node.name));
+  const networks = plan.prepared.configs.flatMap(({ name, live }) =>
+    live && changed.has(name) ? [[name, encodeNetwork(name, live.config)]] : [],
+  );
+  return networks.length === 0 ? undefined : packJournal(JSON.stringify(networks));
 }
 
 /** Estimates the evicted apps for the largest batch. Only one batch has evicted apps at a time. */

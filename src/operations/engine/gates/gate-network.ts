@@ -42,7 +42,11 @@ export function listUntried(plan: ExecutablePlan): readonly string[] {
 }
 
 /** Lists the tasks with a network change. A revert doesn't count, because it restores settings that worked. */
-function listNetworkTasks({ rollouts = [], rounds, nodesToRevert = [] }: ExecutablePlan): readonly PlannedTask[] {
+export function listNetworkTasks({
+  rollouts = [],
+  rounds,
+  nodesToRevert = [],
+}: Pick<ExecutablePlan, "rollouts" | "rounds" | "nodesToRevert">): readonly PlannedTask[] {
   return rollouts.flatMap(({ tasks }, index) => {
     const place = { nodesToRevert, rounds: rounds?.slice(index) };
     return tasks.filter(({ networkChange, intent }) => networkChange && !isRevertOf(intent.node.name, place));

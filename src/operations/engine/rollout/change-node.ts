@@ -11,26 +11,27 @@ import type { Node } from "../../../desired/cluster/cluster.ts";
 import { findKubernetesNode } from "../../../health/kubernetes-objects.ts";
 import { parseProbeTargets } from "../../../health/node-probes/probe-node.ts";
 import { normallyAdmits } from "../../../health/pod-hosts.ts";
+import { ignoreUserError } from "../../../shared/errors.ts";
 import { checkStop, type Execution } from "../../execution/execution.ts";
 import type { JournalUpdate } from "../../execution/journal.ts";
-import type { NodeTask, NodeView } from "../../execution/node-task.ts";
+import type { NodeContext, NodeTask, NodeView } from "../../execution/node-task.ts";
 import { hashFields } from "../../rules/affected-nodes.ts";
 import { needsWatch } from "../../rules/revert-strategy.ts";
 import type { ChangeAction } from "../../rules/rollout.ts";
 import { isRevertOf } from "../../rules/rollout-scope.ts";
 import { hasWindowClosed, isStale } from "../../rules/stale-decision.ts";
+import { hasSentConfig } from "../../state/node-attempt.ts";
 import type { Complete } from "../../state/node-lifecycle.ts";
 import { baselineOf } from "../../state/operation-record.ts";
 import { takesEffect } from "../../state/planned-task.ts";
 import { waitForStorageStatus } from "../../steps/wait-for-storage-status.ts";
-import { readBaseline, readBoot } from "./baseline.ts";
+import { readBaseline, readBoot, readLive } from "./baseline.ts";
 import { createNodeContext, startOf } from "./create-node-context.ts";
 import { readRevertible } from "./late-revert.ts";
 import { noteStalePods } from "./note-stale-pods.ts";
+import { keepPreviousNetwork, withPreviousNetwork } from "./previous-networks.ts";
 import { rethrowWithDiagnosis } from "./rethrow-with-diagnosis.ts";
-import { undoUnconfirmed } from "./revert-node.ts";
 import { runAndVerify } from "./run-and-verify.ts";
-import { watchChangedNodes } from "./watch-changed-nodes.ts";
 
 export interface NodeChange extends ChangeAction {
   readonly task: NodeTask;
@@ -63,12 +64,7 @@ export async function changeNode(change: NodeChange, execution: Execution): Prom
     await progress.step(name, "check", () => begin(change, execution));
     // The context reads the baseline from the journal, so `begin` has to come first.
     const first = startOf(task, view, status);
-    const whileWatching = watchChangedNodes(
-      view.node,
-      (failure) => undoUnconfirmed(task, failure, execution),
-      execution,
-    );
-    const options = { first, isWatched, awaitCordons, requireFreshDecision, whileWatching };
+    const options = { first, isWatched, awaitCordons, requireFreshDecision };
     const context = createNodeContext(task, view, options, execution);
     const isVerified = await runAndVerify(context, status, execution).catch((error) =>
       rethrowWithDiagnosis(error, context, execution),
@@ -79,8 +75,12 @@ export async function changeNode(change: NodeChange, execution: Execution): Prom
     const revertible = isVerified && !isRevert ? await readRevertible(context, execution) : undefined;
     const verified = isVerified ? await readVerified(context.node, execution) : undefined;
     if (isVerified) await waitForStorageStatus(context, execution);
+    const changesNetwork = isVerified && !isRevert && (await hasNetworkChange(context, execution));
     hasCompleted = true;
-    return () => noteEnd(change, { kind: "complete", hasWorked: hasWork, verified, revertible }, execution);
+    return () => {
+      journal.note(name, { kind: "complete", hasWorked: hasWork, verified, revertible });
+      countChange(change, changesNetwork, execution);
+    };
   } catch (error) {
     if (!(error instanceof StaleDecision)) throw error;
     return () => undefined;
@@ -139,6 +139,11 @@ async function begin(action: NodeChange, execution: Execution) {
     const formerPodHosts = [...new Set([...journal.current().carryover.formerPodHosts, name])];
     journal.update({ carryover: { formerPodHosts } });
   }
+  // A repair or a revert replaces settings that may be the faulty ones.
+  const wasHealthy =
+    before.config !== undefined && before.symptoms.length === 0 && !isRevertOf(name, journal.current());
+  if (task.networkChange && config && wasHealthy) await keepPreviousNetwork(view.node, config, execution);
+
   journal.note(name, { kind: "begin", changeKind, before, changedFields: hashFields(task) });
   previousStates.set(name, { config, before, task });
 }
@@ -149,10 +154,19 @@ async function readVerified(node: Node, execution: Execution): Promise<Complete[
   return { boot: (await readBoot(node, execution)).id, passedPodProbes };
 }
 
-/** Completes the node, and counts it toward the size of later batches, even if its verification was waived. */
-function noteEnd({ node: name, task, changeKind }: NodeChange, event: Complete, { journal }: Execution): void {
-  journal.note(name, event);
-  if (task.networkChange && event.verified && !isRevertOf(name, journal.current())) {
+/** A resumed task finds its config on the node, and so doesn't know that it has changed the network. */
+async function hasNetworkChange(context: NodeContext, execution: Execution): Promise<boolean> {
+  const { node, task, entry } = context;
+  if (task.networkChange) return true;
+  if (!hasSentConfig(entry) || !execution.previousNetworks.has(node.name)) return false;
+
+  const live = await readLive(context).catch(ignoreUserError);
+  return live === undefined || withPreviousNetwork(node, live.config, execution) !== undefined;
+}
+
+/** Lists a node with a network change, and counts it toward the size of later batches, even if it wasn't verified. */
+function countChange({ node: name, changeKind }: NodeChange, changesNetwork: boolean, { journal }: Execution): void {
+  if (changesNetwork) {
     const { networkChangedNodes = [] } = journal.current();
     journal.update({ networkChangedNodes: [...new Set([...networkChangedNodes, name])] });
   }

@@ -6,13 +6,12 @@ import { NodeHeld } from "../../execution/storage-guard.ts";
 import type { Action, Failure } from "../../rules/rollout.ts";
 import { describeWait } from "../../rules/wait-or-pause.ts";
 import { waitingCode } from "../../state/operation-record.ts";
-import { rebootNode } from "../../steps/reboot-node.ts";
 import { isLostConnection } from "../is-lost-connection.ts";
 import { reconnect } from "../reconnect.ts";
 import { changeNode } from "./change-node.ts";
 import { uncordonNode } from "./hand-over.ts";
 import { revertInconclusive } from "./revert-inconclusive.ts";
-import { revertHarm, undoChange } from "./revert-node.ts";
+import { lastTaskOf, revertHarm, undoChange } from "./revert-node.ts";
 import { watchNode } from "./watch-node.ts";
 
 /** Every failure stops the rollout. So does a successful revert, whose `error` is the report on the node. */
@@ -28,6 +27,13 @@ interface RolloutTasks {
   task(name: string): NodeTask;
 }
 
+interface ActionContext {
+  readonly view: NodeView;
+  readonly awaitCordons: () => Promise<void>;
+  /** Its signal also aborts if only this action is interrupted. */
+  readonly execution: Execution;
+}
+
 const stop = (error: unknown): ActionOutcome => ({ kind: "stop", error });
 
 /** Without a limit, a drain that itself keeps the storage from sparing its node would be repeated forever. */
@@ -37,18 +43,13 @@ const maxTimesHeld = 4;
  * Returns a function that performs an action, and never rejects.
  * `decide` resumes the action after a reconnect, or after the storage has held the node.
  */
-export function createActionPerformer(rollout: RolloutTasks, execution: Execution) {
+export function createActionPerformer(rollout: RolloutTasks) {
   const sentBack = new Set<string>();
   // Each action may reconnect only once, because the action may be cutting the connection.
   const reconnected = new Set<string>();
 
-  // A revert takes its reboot mode from the task that has changed the node, maybe in an earlier round.
-  const lastTask = ({ node }: NodeView) =>
-    execution.previousStates.get(node.name)?.task ??
-    rollout.tasks.get(node.name) ??
-    rebootNode(node, execution.cluster.operations.rebootMode);
-
-  const perform = async (action: Action, view: NodeView, awaitCordons: () => Promise<void>): Promise<ActionOutcome> => {
+  const perform = async (action: Action, { view, awaitCordons, execution }: ActionContext): Promise<ActionOutcome> => {
+    const lastTask = lastTaskOf(view.node, execution, rollout.tasks.get(action.node));
     switch (action.kind) {
       case "change": {
         const change = { ...action, task: rollout.task(action.node), view, awaitCordons, sentBack };
@@ -58,17 +59,19 @@ export function createActionPerformer(rollout: RolloutTasks, execution: Executio
         return { kind: "continue", updateJournal: await watchNode(view, rollout.tasks.has(action.node), execution) };
       case "revert": {
         const revert = action.isHarm ? revertHarm : revertInconclusive;
-        return stop(await revert(view, lastTask(view), rollout.failures.get(action.node), execution));
+        return stop(await revert(view, lastTask, rollout.failures.get(action.node), execution));
       }
       case "undo":
-        return { kind: "continue", updateJournal: await undoChange(view, lastTask(view), execution) };
+        return { kind: "continue", updateJournal: await undoChange(view, lastTask, execution) };
       case "uncordon":
         await uncordonNode(view, execution);
         return { kind: "continue" };
     }
   };
 
-  const reconnectOrStop = async (error: unknown, { kind }: Action, { node }: NodeView): Promise<ActionOutcome> => {
+  const reconnectOrStop = async (error: unknown, { kind }: Action, context: ActionContext): Promise<ActionOutcome> => {
+    const { execution } = context;
+    const { node } = context.view;
     const key = `${kind} ${node.name}`;
     // The error of a revert describes the node. If the revert itself failed, that failure is its cause.
     const cause = kind === "revert" && error instanceof UserError ? error.cause : error;
@@ -92,12 +95,12 @@ export function createActionPerformer(rollout: RolloutTasks, execution: Executio
     return stop(new UserError(message, { code: waitingCode, hint: wait.hint }));
   };
 
-  return async (action: Action, view: NodeView, awaitCordons: () => Promise<void>): Promise<ActionOutcome> => {
-    const outcome = await perform(action, view, awaitCordons).catch(stop);
+  return async (action: Action, context: ActionContext): Promise<ActionOutcome> => {
+    const outcome = await perform(action, context).catch(stop);
     if (outcome.kind === "continue") return outcome;
     if (outcome.error instanceof NodeHeld) return holdOrPause(outcome.error, action);
 
-    execution.failing.add(action.node);
-    return reconnectOrStop(outcome.error, action, view).catch(stop);
+    context.execution.failing.add(action.node);
+    return reconnectOrStop(outcome.error, action, context).catch(stop);
   };
 }

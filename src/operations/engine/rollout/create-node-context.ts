@@ -27,7 +27,6 @@ import { watchLeaders } from "../../steps/verify-leader.ts";
 import { watchNewPods } from "../../steps/verify-new-pods.ts";
 import { completeProbeBaseline } from "./read-probe-baseline.ts";
 import { noteReadyApps } from "./track-apps.ts";
-import type { WhileWatching } from "./watch-changed-nodes.ts";
 import { watchInService } from "./watch-in-service.ts";
 
 /**
@@ -57,8 +56,6 @@ interface ContextOptions {
   readonly isWatched?: boolean;
   /** Throws if the decision to start the node is too old. */
   readonly requireFreshDecision?: () => void;
-  /** Wraps the verification and the gates. Default: they run as they are. */
-  readonly whileWatching?: WhileWatching;
 }
 
 /** Creates the context in which a task runs. */
@@ -69,7 +66,6 @@ export function createNodeContext(
   execution: Execution,
 ): NodeContext {
   const { first, isWatched = true, awaitCordons, requireFreshDecision } = options;
-  const { whileWatching = (wait) => wait(execution.signal) } = options;
   const { cluster, intent, progress, journal } = execution;
   const { node } = task.intent;
   const { name } = node;
@@ -84,12 +80,9 @@ export function createNodeContext(
     kubernetesName: findKubernetesNode(view, observation.kubernetes)?.name,
     before: baselineOf(journal.entry(name)),
     whyCordoned: watchNewPods(view, execution),
-    verify: (verification) =>
-      whileWatching((signal) => verifyChange({ ...context, signal }, verification, isWatched, execution)),
+    verify: (verification) => verifyChange(context, verification, isWatched, execution),
     gate: (seconds = cluster.operations.rebootSeconds) =>
-      whileWatching((signal) =>
-        context.step("check", (detail) => awaitGates(view, { ...execution, signal }, seconds, detail)),
-      ),
+      context.step("check", (detail) => awaitGates(view, execution, seconds, detail)),
     endPreparation: async () => {
       requireFreshDecision?.();
       if (task.intent.disrupts) await noteReadyApps(context, execution);

@@ -3,6 +3,7 @@
 import type { Node } from "../../../desired/cluster/cluster.ts";
 import { sha256 } from "../../../diff/digest-plan.ts";
 import { runsSystem } from "../../../diff/install-record.ts";
+import type { LiveNode } from "../../../diff/live-nodes.ts";
 import { isApiDown } from "../../../health/api-outage.ts";
 import { errorsOf } from "../../../health/gate.ts";
 import type { ClusterObservation } from "../../../health/observation.ts";
@@ -16,21 +17,24 @@ import { isOwnConfig } from "../../rules/own-config.ts";
 import { chooseRevertStrategy } from "../../rules/revert-strategy.ts";
 import { hasOurCordon } from "../../rules/rollout-scope.ts";
 import { parseBootedSystem } from "../../state/booted-system.ts";
-import { mayHaveRebooted } from "../../state/node-attempt.ts";
+import { mayRebootToRevert } from "../../state/node-attempt.ts";
 import type { RevertCause } from "../../state/node-lifecycle.ts";
-import { openChangeOf } from "../../state/operation-record.ts";
+import { openChangeOf, undoesNetwork } from "../../state/operation-record.ts";
 import { uncordonCurrentNode } from "../../steps/disrupt-node.ts";
 import { gateRollback } from "../../steps/gate-rollback.ts";
 import { changedSincePlan } from "../../steps/read-own-config.ts";
 import { drainAndReboot } from "../../steps/reboot-node.ts";
 import { rollbackNode } from "../../steps/rollback-node.ts";
+import { saveTriedConfig } from "../../steps/save-tried-config.ts";
 import { verifyNode } from "../../steps/verify-config.ts";
+import { requireReachable } from "../../steps/verify-effects.ts";
 import { type FindRegressions, watchRegressions } from "../../steps/watch-regressions.ts";
 import { readLive } from "./baseline.ts";
 import { createNodeContext } from "./create-node-context.ts";
 import { listRebootFields } from "./forecast-revert.ts";
 import { noteStalePods } from "./note-stale-pods.ts";
 import { findPreviousConfig, LostConfigError } from "./previous-config.ts";
+import { withPreviousNetwork } from "./previous-networks.ts";
 
 export interface Restoration {
   readonly task: NodeTask;
@@ -69,7 +73,7 @@ async function restore({ task, cause, failure }: Restoration, execution: Executi
   const isOwn = isOwnConfig(live.persistentConfig ?? live.config, entry?.sentConfigs, before?.config);
   if (entry?.phase.kind === "reverting" && !isOwn) throw changedSincePlan(node);
 
-  const previousConfig = findPreviousConfig(node.name, live, execution);
+  const { previousConfig, isMixed } = chooseConfig(node, live, execution);
   const config = previousConfig ?? live.config;
 
   const hasRebooted = context.task.intent.disrupts;
@@ -90,9 +94,15 @@ async function restore({ task, cause, failure }: Restoration, execution: Executi
 
   const isAlreadyActive = Buffer.compare(config, live.config) === 0 && !facts.stagedConfig;
   execution.journal.note(node.name, { kind: "revert", cause, failure, before: baseline });
+  if (isAlreadyActive && cause === "other-node") return;
+
   // Send the previous config before the drain, so that an interruption can no longer lose the config.
   await context.write({ step: "revert", config: isAlreadyActive ? undefined : config }, async (detail) => {
-    detail(needsTalosRollback ? "to its previous Talos" : "to its previous config");
+    const target = isMixed ? "network settings" : "config";
+    detail(`to its previous ${needsTalosRollback ? "Talos" : target}`);
+    // Another try would make Talos restore the unconfirmed config.
+    if (isMixed && !facts.stagedConfig) return tryAndSave(context, config);
+
     const mode = strategy === "apply" ? "no-reboot" : "staged";
     if (!isAlreadyActive) await ports.nodeControl.apply(node, { config, mode }, { signal });
   });
@@ -101,13 +111,35 @@ async function restore({ task, cause, failure }: Restoration, execution: Executi
   if (strategy === "reboot") await drainAndReboot(context, task.rebootMode ?? context.limits.rebootMode);
 }
 
+/** Returns the config to restore, and whether it combines the previous network settings with later changes. */
+function chooseConfig(node: Node, live: LiveNode, execution: Execution) {
+  const previousConfig = findPreviousConfig(node.name, live, execution);
+  if (!undoesNetwork(execution.journal.entry(node.name))) return { previousConfig, isMixed: false };
+
+  const kept = previousConfig ?? live.config;
+  const mixed = withPreviousNetwork(node, kept, execution);
+  return { previousConfig: mixed ?? kept, isMixed: mixed !== undefined };
+}
+
+/** Tries old network settings that have never run with the node's later changes, such as a Talos that renames links. */
+async function tryAndSave(context: NodeContext, config: Uint8Array): Promise<void> {
+  const { node, ports, limits, clock, signal } = context;
+  const revertAfterSeconds = limits.stabilizationSeconds + 2 * apiSeconds;
+  const revertsAt = clock.now() + revertAfterSeconds * 1000;
+  await ports.nodeControl.apply(node, { config, mode: "try", revertAfterSeconds }, { signal });
+  await clock.sleep(limits.stabilizationSeconds * 1000, signal);
+  await requireReachable(context);
+  await context.holdLock();
+  await saveTriedConfig(context, config, revertsAt);
+}
+
 /**
  * Returns how to observe the cluster before a revert. Without a reboot, only the node itself is read again, because
  * an offline node can delay an observation by half a minute.
  */
 function observerFor(node: Node, execution: Execution): typeof observeWithKubernetes {
   const latest = execution.observer.latest();
-  if (latest === undefined || mayHaveRebooted(execution.journal.entry(node.name))) return observeWithKubernetes;
+  if (latest === undefined || mayRebootToRevert(execution.journal.entry(node.name))) return observeWithKubernetes;
 
   return async () => {
     const reading = await execution.ports.probes.nodes.observe(node, execution);
@@ -133,7 +165,7 @@ async function openRevertContext(
   };
   const view = await retry(observe, execution, apiSeconds);
 
-  const disrupts = mayHaveRebooted(execution.journal.entry(node.name));
+  const disrupts = mayRebootToRevert(execution.journal.entry(node.name));
   const intent = { node, disrupts, drains: disrupts, leavesEtcd: false, isAutomaticRevert: true };
   const repair = { ...execution, intent: { ...execution.intent, nodes: [intent] } };
   // Skip the etcd snapshot. The change already took one, and a new snapshot would capture the broken state.

@@ -5,6 +5,7 @@
  * as proof against the change. `canary_not_reverted` means that the revert failed, is incomplete, or didn't help.
  */
 
+import type { Node } from "../../../desired/cluster/cluster.ts";
 import { isMismatch, isRegression, type Symptom, waitsForTime } from "../../../health/node-symptoms.ts";
 import { revertHint } from "../../../health/repair.ts";
 import { ignoreUserError, UserError } from "../../../shared/errors.ts";
@@ -17,6 +18,7 @@ import { mayHaveRebooted } from "../../state/node-attempt.ts";
 import { baselineOf, isUndoing, type NodeRecord, type OperationRecord } from "../../state/operation-record.ts";
 import { describePendingReboot, pendingReboot } from "../../state/pending-reboot.ts";
 import { gitRevertHint } from "../../state/revert-hint.ts";
+import { rebootNode } from "../../steps/reboot-node.ts";
 import { intendedRegressionHint, keepIneffectiveHint, timeSyncHint, withPodAdvice } from "../../steps/unhealthy.ts";
 import { beginLateRevert } from "./late-revert.ts";
 import { LostConfigError } from "./previous-config.ts";
@@ -70,19 +72,9 @@ export function storedFailure(entry: NodeRecord | undefined): string {
   return entry?.phase.kind === "reverting" ? entry.phase.failure : "";
 }
 
-/**
- * Sends the previous config to a node with an unconfirmed change, because a verified node has failed.
- * The action `undo` then verifies the node. It also repeats this write if that fails, and reports the error.
- */
-export async function undoUnconfirmed(task: NodeTask, failure: string, execution: Execution): Promise<void> {
-  const { journal } = execution;
-  const { name } = task.intent.node;
-  const cause = "other-node";
-  journal.note(name, { kind: "revert", cause, failure, before: baselineOf(journal.entry(name)) });
-
-  // The failed node may have taken the Kubernetes API down, so the write must not depend on the lock.
-  journal.beginRepair();
-  await restorePreviousState({ task, cause, failure }, execution).catch(ignoreUserError);
+/** Returns the task that has changed a node, maybe in an earlier round. A revert takes its reboot mode from it. */
+export function lastTaskOf(node: Node, { previousStates, cluster }: Execution, current?: NodeTask): NodeTask {
+  return previousStates.get(node.name)?.task ?? current ?? rebootNode(node, cluster.operations.rebootMode);
 }
 
 /**
@@ -106,14 +98,16 @@ export async function undoChange(
   const isRevertPossible = isUndoing(entry) || (await beginLateRevert(node, revert, execution));
   if (!isRevertPossible) return () => undefined;
 
-  const lastWrite = journal.writesOn(node.name).at(-1);
-  const isRestored = lastWrite?.step === "revert" && lastWrite.hasSucceeded;
   try {
-    if (!isRestored) await restorePreviousState(revert, execution);
+    await restorePreviousState(revert, execution);
   } catch (error) {
-    if (!(error instanceof LostConfigError)) throw error;
-    return () => journal.note(node.name, { kind: "keep" });
+    if (error instanceof LostConfigError) return () => journal.note(node.name, { kind: "keep" });
+    if (!(error instanceof UserError)) throw error;
+    throw new UserError(`The rollback of ${node.name} failed. ${error.message}`, { ...error, cause: error });
   }
+
+  const pendingRebootError = await findPendingRebootError(revert, execution);
+  if (pendingRebootError !== undefined) throw pendingRebootError;
 
   await verifyRevert(task, execution);
   return () => journal.note(node.name, { kind: "restored" });

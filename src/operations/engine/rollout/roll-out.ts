@@ -18,7 +18,6 @@ import { readPodWarnings } from "../../steps/read-failure-log.ts";
 import { runBeforeJobs } from "../../steps/run-hooks.ts";
 import { CheckJobs } from "./check-jobs.ts";
 import { type Activity, createStateReader, type StateReader } from "./create-state-reader.ts";
-import { guardNetworkChange } from "./guard-network-change.ts";
 import { prepareHandover } from "./hand-over.ts";
 import { RunningActions } from "./running-actions.ts";
 import { updateApps } from "./track-apps.ts";
@@ -28,14 +27,14 @@ import { Waiting } from "./waiting.ts";
  * Runs each node's task, starting from the state in the journal. Never rejects: failures are part of the result.
  *
  * @param options.endsRound false if more changes follow in the same round
- * @param options.actions the actions that are already running
  */
 export async function rollOut(
   tasks: readonly NodeTask[],
   execution: Execution,
-  { endsRound = true, actions = new RunningActions(tasks, execution) } = {},
+  { endsRound = true } = {},
 ): Promise<ExecutionResult> {
   const plan = { ...toRollout(tasks, execution), endsDespiteChecks: endsRound && !hasFollowUp(execution) };
+  const actions = new RunningActions(tasks, execution);
   const waiting = new Waiting(execution);
   const checkJobs = new CheckJobs(execution);
 
@@ -56,46 +55,21 @@ export async function rollOut(
   return { ...result, bug: result.bug ?? actions.bug };
 }
 
-/**
- * Runs the work between two rollouts beside `guardNetworkChange`. If the guard undoes a change, the work is aborted.
- *
- * @returns the work's value, or else the result of the operation
- */
-export async function betweenRollouts<T>(
-  work: (execution: Execution) => Promise<T>,
-  execution: Execution,
-): Promise<T | ExecutionResult> {
-  const actions = new RunningActions([], execution);
-  const intervention = new AbortController();
-  try {
-    using _guard = guardNetworkChange(actions, execution, () => intervention.abort());
-    const value = await work({ ...execution, signal: AbortSignal.any([execution.signal, intervention.signal]) });
-    if (actions.bug !== undefined) throw actions.bug;
-    if (!intervention.signal.aborted) return value;
-  } catch (error) {
-    if (!intervention.signal.aborted) throw error;
-  }
-  return rollOut([], execution, { endsRound: false, actions });
-}
-
 async function runUntilEnd(plan: Rollout, activity: Activity, execution: Execution) {
-  const { actions, waiting } = activity;
+  const { actions, waiting, checkJobs } = activity;
   const { journal, clock, signal } = execution;
   const reader = createStateReader(plan, activity, execution);
-  let isOutdated = false;
-  using _guard = guardNetworkChange(actions, execution, () => {
-    isOutdated = true;
-  });
   let state = await reader.readAll();
 
   for (;;) {
-    if (isOutdated) {
-      isOutdated = false;
+    const next = decide(plan, journal.current(), state, clock.now());
+    if (!isEnding(next) && !isSettling(next) && outdatesChecks(next, plan, state)) await checkJobs.reset();
+    // The guard has undone a change since the observation.
+    if (execution.lateFailure !== state.lateFailure) {
       state = await reader.readAll();
       continue;
     }
 
-    const next = decide(plan, journal.current(), state, clock.now());
     if (stopsWaitingForApps(next, journal.current(), state))
       updateApps(journal, (apps) => withOverdue(apps, state.apps));
     // A warning means that the rollout ends although the awaited check still fails.
@@ -104,7 +78,7 @@ async function runUntilEnd(plan: Rollout, activity: Activity, execution: Executi
     if (next.kind === "pause" && state.failures.size > 0 && listMissing(state.apps).length === 0) waiting.end();
     if (isEnding(next)) return { ending: next, state };
 
-    if (next.kind === "settle" || next.kind === "settle-apps") {
+    if (isSettling(next)) {
       state = recordSettled(next, state, execution);
       continue;
     }
@@ -148,11 +122,7 @@ async function act(
   loop: Loop,
   execution: Execution,
 ) {
-  const { plan, actions, waiting, checkJobs } = loop;
-  if (outdatesChecks(next, plan, state)) await checkJobs.reset();
-  // The guard has found a failure since the decision.
-  if (actions.failures.size > state.failures.size) return;
-
+  const { actions, waiting } = loop;
   if (next.kind === "blame") actions.blame(next.nodes, next.failure);
   else if (next.kind === "reopen") for (const name of next.nodes) execution.journal.note(name, { kind: "reopen" });
   else if (next.kind === "run-before-jobs") await waiting.whileDoing(() => runBeforeJobs(execution));
@@ -193,6 +163,10 @@ function needsFullReading(waits: readonly Wait[], { running, cluster }: Observed
     (wait) => isForCheck(wait) || ["apps_missing", "storage_held"].includes(wait.obstacle),
   );
   return !hasOnlyCheapWaits && !hasDownNode(cluster, execution);
+}
+
+function isSettling(decision: Decision): decision is SettleDecision {
+  return decision.kind === "settle" || decision.kind === "settle-apps";
 }
 
 function isEnding(decision: Decision): decision is RolloutEnd {

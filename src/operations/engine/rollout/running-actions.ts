@@ -35,7 +35,7 @@ export class RunningActions {
   constructor(tasks: readonly NodeTask[], execution: Execution) {
     this.tasks = new Map(tasks.map((task) => [task.intent.node.name, task]));
     this.#execution = execution;
-    this.#perform = createActionPerformer(this, execution);
+    this.#perform = createActionPerformer(this);
   }
 
   task(name: string): NodeTask {
@@ -58,11 +58,17 @@ export class RunningActions {
     for (const action of actions) {
       const { node } = action;
       const view = viewOf(node, cluster, this.#execution.journal.entry(node));
+      const interrupter = new AbortController();
+      this.#execution.interrupters.set(node, interrupter);
+      const signal = AbortSignal.any([this.#execution.signal, interrupter.signal]);
+      const context = {
+        view,
+        awaitCordons: () => reportCordonAndWait(node),
+        execution: { ...this.#execution, signal },
+      };
       // If the action ends before its cordon, the rest of the batch must not wait for it.
-      const performing = this.#perform(action, view, () => reportCordonAndWait(node)).finally(
-        cordons.get(node)?.resolve,
-      );
-      this.running.set(node, this.#keepForCollect(action, performing));
+      const performing = this.#perform(action, context).finally(cordons.get(node)?.resolve);
+      this.running.set(node, this.#keepForCollect(action, performing, signal));
     }
     return this.whenOneEnds();
   }
@@ -74,10 +80,12 @@ export class RunningActions {
 
   /** Applies the results of the actions that have ended to the journal and to `failures`. */
   collect(): void {
+    const { interrupters, failing } = this.#execution;
     for (const [name, applyResult] of this.#ended) {
-      applyResult();
+      if (!interrupters.get(name)?.signal.aborted) applyResult();
+      interrupters.delete(name);
       this.running.delete(name);
-      this.#execution.failing.delete(name);
+      failing.delete(name);
     }
     this.#ended.clear();
   }
@@ -96,8 +104,12 @@ export class RunningActions {
     }
   }
 
-  async #keepForCollect({ kind, node: name }: Action, performing: Promise<ActionOutcome>): Promise<void> {
-    const { underWay, signal } = this.#execution;
+  async #keepForCollect(
+    { kind, node: name }: Action,
+    performing: Promise<ActionOutcome>,
+    signal: AbortSignal,
+  ): Promise<void> {
+    const { underWay } = this.#execution;
     underWay.add(name);
     const outcome = await performing;
     underWay.delete(name);
