@@ -188,6 +188,30 @@ describe("a change that takes a verified node offline", () => {
     expect([world.at("w2").staged, isChanged(world.at("w2").config)]).toEqual([undefined, false]);
   });
 
+  it("is also undone while a finished round deletes its check Job", async () => {
+    const { world, operate, changed } = await failingLate({
+      ...syncing({}, { documents: routingRule, machine: needsReboot }),
+      files: { "a.yaml": jobManifest("a"), "b.yaml": jobManifest("b") },
+      settings: "    jobs: [{ file: a.yaml, when: check }, { file: b.yaml, when: check }]\n",
+    });
+    world.runsJob = (name) => ({ ms: name === "a" ? 30_000 : 70_000 });
+    let deletions = 0;
+    let isOver = false;
+    const onOperation = ({ nodes }: OperationProgress) => {
+      isOver = nodes.every(({ state }) => state === "partly-done");
+    };
+    const slowWrite = (what: string) => {
+      if (!isOver || !what.startsWith("delete-job") || ++deletions !== 3) return 0;
+      world.at("w1").broken.follow([{ part: "network" }]);
+      return 40_000;
+    };
+    const process = Object.assign(world.process("slow"), { slowWrite });
+
+    const result = await operate("sync --accept-downtime", { process, onOperation });
+
+    expect([changed(), statesOf(result)["w2"]]).toEqual([["w1"], "reverted"]);
+  });
+
   it("requires consent to reach further nodes while the first is offline", async () => {
     const { operate, prepare } = await failingLate({}, "network", 50);
     await operate("sync");

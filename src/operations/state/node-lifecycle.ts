@@ -164,7 +164,8 @@ export function transition(entry: NodeRecord, event: NodeEvent): NodeRecord {
   const openChange = openChangeOf(entry);
   switch (event.kind) {
     case "advance":
-      return advance(entry, event.work);
+      // An undo can begin between the end of a rollout and this event.
+      return isUndoing(entry) ? entry : advance(entry, event.work);
     case "assign":
       return assign(entry, event.work);
     case "inherit":
