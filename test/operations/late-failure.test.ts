@@ -338,19 +338,6 @@ describe("a verified node that fails for another reason", () => {
     expect(scene.changed()).toHaveLength(4);
   });
 
-  it("names the command that repeats a network round", async () => {
-    const options = syncing({}, { documents: routingRule, machine: needsReboot });
-    const { world, operate } = await failingLate(options);
-
-    const result = await operate(
-      "sync --accept-downtime",
-      atStep("w3", "drain", () => world.cutOff("w1", 35_000)),
-    );
-
-    expect(result?.progress.reason?.hint).toMatch(/^Run `<command>`/);
-    expect(outcomeOf(await operate("sync --accept-downtime"))).toBe("succeeded");
-  });
-
   it("doesn't cost the confirmed nodes their change while an earlier node works", async () => {
     const { world, operate, changed } = await failingLate({ nodes: nodesNamed("m1", "w1", "w2", "w3", "w4") });
 

@@ -15,9 +15,10 @@ const hasChange = (one: WorldNode) => runsChange(one) || String(one.staged).incl
 const slowToInstall = (world: World) =>
   Object.assign(world.process("slow"), { slowWrite: (what: string) => (what.startsWith("install") ? 40_000 : 0) });
 
-async function changingNetwork({ machine = "", ...desired }: Parameters<typeof syncing>[1] = {}) {
+async function changingNetwork({ machine = "", ...desired }: Parameters<typeof syncing>[1] = {}, settings = "") {
   const scene = await operateScene({
     nodes: nodesNamed("m1", "w1", "w2", "w3"),
+    settings,
     ...syncing(
       { machine: machineToken, documents: oldRule },
       { ...desired, machine: machineToken + machine, documents: routingRule },
@@ -122,6 +123,88 @@ describe("in a later round", () => {
     expect(namesOf(hasChange)).toEqual(["w1", "w2"]);
     expect(result?.progress.reason?.message).toContain("The network change is still applied to w2.");
   });
+});
+
+describe("if the first node is lost after its reboot", () => {
+  it.each(["wait", "verify"] as const)("it is undone from its %s step", async (step) => {
+    const { world, operate, namesOf, afterNetworkRound } = await changingNetwork({ machine: needsReboot });
+
+    const result = await operate(
+      "sync --accept-downtime",
+      afterNetworkRound("w1", step, () => world.unreachable.add("w1")),
+    );
+
+    expect([namesOf(hasChange), world.reboots]).toEqual([["w1"], ["w1"]]);
+    expect(result?.progress).toMatchObject({
+      state: "failed",
+      reason: { message: expect.stringContaining("rolled back on w2, w3, m1") },
+    });
+  });
+
+  it("it stays if the node only takes long to boot", async () => {
+    const { world, operate } = await changingNetwork(
+      { machine: needsReboot },
+      "    operations: { rebootTimeout: 2m }\n",
+    );
+    world.bootMs = 90_000;
+
+    expect(outcomeOf(await operate("sync --accept-downtime"))).toBe("succeeded");
+  });
+});
+
+describe.each([
+  { round: "a reboot", desired: { machine: needsReboot }, step: "drain" },
+  { round: "a Talos upgrade", desired: { talos: "v1.13.9" }, step: "drain" },
+  { round: "a Kubernetes upgrade", desired: { kubernetes: "v1.34.2" }, step: "kubelet" },
+] as const)("an undo during $round", ({ desired, step }) => {
+  it.each(["continue", "sync"])("is made up for by %s, if the first node comes back", async (command) => {
+    const scene = await changingNetwork(desired);
+    const { world, operate, namesOf, afterNetworkRound } = scene;
+    const paused = await operate(
+      "sync --accept-downtime",
+      afterNetworkRound("w3", step, () => world.cutOff("w1", 35_000)),
+    );
+
+    const result = await (command === "sync" ? operate("sync --accept-downtime") : scene.continue());
+
+    expect(paused?.progress.reason?.hint).toMatch(/^Run `continue`/);
+    expect([outcomeOf(result), namesOf(hasChange)]).toEqual(["succeeded", ["m1", "w1", "w2", "w3"]]);
+    expect(world.reboots).toEqual([...new Set(world.reboots)]);
+  });
+
+  it.each([
+    { killedAfter: "save", waitMs: 61_000 },
+    { killedAfter: "apply", waitMs: 61_000 },
+    { killedAfter: "apply", waitMs: 400_000 },
+  ])("is finished $waitMs ms after a kill at its first $killedAfter", async ({ killedAfter, waitMs }) => {
+    const scene = await changingNetwork(desired);
+    const { world, operate, namesOf, afterNetworkRound, loseFirst } = scene;
+    const process = world.process("killed");
+    process.afterWrite = (what) => {
+      const isUndoing = world.record?.nodes.some(({ phase }) => phase.kind === "reverting");
+      process.dead ||= what.startsWith(killedAfter) && isUndoing === true;
+    };
+    const first = await operate("sync --accept-downtime", { ...afterNetworkRound("w3", step, loseFirst), process });
+    await world.time.elapse(waitMs);
+
+    const result = await scene.continue();
+    await world.time.elapse(600_000);
+
+    expect([first, namesOf(hasChange), namesOf(({ cordon }) => cordon !== undefined)]).toEqual([undefined, ["w1"], []]);
+    expect(result?.progress.reason?.message).toMatch(/^w1 became unhealthy .* was rolled back on /);
+  });
+});
+
+it("a rollback that can't get the lock is reported", async () => {
+  const { world, operate, afterNetworkRound, loseFirst } = await changingNetwork({ machine: needsReboot });
+  const loseApiToo = () => {
+    loseFirst();
+    world.unreachable.add("kubernetes");
+  };
+
+  const result = await operate("sync --accept-downtime", afterNetworkRound("w3", "drain", loseApiToo));
+
+  expect(result?.progress.reason?.message).toContain("The rollback isn't complete on w2, w3, m1");
 });
 
 describe("after continue", () => {

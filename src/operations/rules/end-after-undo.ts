@@ -20,7 +20,7 @@ export function endAfterUndo(failure: LateFailure, scope: RolloutScope): Decisio
   const networkChanged = new Set(unreachable ? scope.journal.networkChangedNodes : []);
   const remaining = nodes.filter((node) => networkChanged.has(node.name) && isReachable(node));
 
-  // After later changes, a node has only lost its network settings. `continue` can't return to their round.
+  // After later changes, a node has only lost its network settings.
   const isPartial = failure.withNetwork && undone.some(({ entry }) => entry.changedEarlier);
   const recovery = unreachable ? "" : ", and all changed nodes are healthy again";
   const message = [
@@ -32,7 +32,7 @@ export function endAfterUndo(failure: LateFailure, scope: RolloutScope): Decisio
   ]
     .filter(Boolean)
     .join(". ");
-  const retryHint = `Run \`${isPartial ? "<command>" : "continue"}\` to retry the change. ${revertHint}`;
+  const retryHint = `Run \`continue\` to retry the change. ${revertHint}`;
   const hint = unreachable ? unreachableHint(unreachable.observed.node) : retryHint;
   if (!failure.isRepeat) return pause(timeoutReason({ message, hint }), scope);
 

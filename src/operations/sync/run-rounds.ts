@@ -37,6 +37,7 @@ export interface SyncPlan extends SyncGoals {
  */
 export async function runRounds(plan: SyncPlan, execution: Execution): Promise<ExecutionResult> {
   const { journal } = execution;
+  repeatUndoneRound(execution);
   for (;;) {
     const { rounds = [] } = journal.current();
     const [round, ...later] = rounds;
@@ -47,6 +48,22 @@ export async function runRounds(plan: SyncPlan, execution: Execution): Promise<E
     journal.update({ rounds: later });
     journal.noteAll({ kind: "advance", work: workOf(later) });
   }
+}
+
+/** Puts a round first for the nodes that have lost their network change after its round was over. */
+function repeatUndoneRound({ journal, previousNetworks }: Execution): void {
+  const { rounds = [], networkChangedNodes = [] } = journal.current();
+  const hasChange = new Set(networkChangedNodes);
+  const nodes = journal
+    .nodes()
+    .filter(({ phase, changedEarlier }) => phase.kind === "reverted" && changedEarlier)
+    .flatMap(({ name }) => (previousNetworks.has(name) && !hasChange.has(name) ? name : []));
+  if (nodes.length === 0 || rounds[0]?.isNetwork) return;
+
+  // The rest of the config may depend on a later reboot.
+  const isNetwork = rounds.some(({ kind }) => kind === "nodes" || kind === "config");
+  journal.update({ rounds: [{ kind: "config", isNetwork, nodes }, ...rounds] });
+  journal.noteAll({ kind: "assign", work: "config" });
 }
 
 /** Checks whether a round is a revert or has only unhealthy nodes. Such a round doesn't wait for pre-pulls. */

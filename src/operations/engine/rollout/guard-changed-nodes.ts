@@ -12,10 +12,16 @@ import { bugOf, type Execution, type ExecutionResult } from "../../execution/exe
 import { describeLateFailure } from "../../rules/changed-nodes.ts";
 import { hasUnconfirmedChange } from "../../rules/unconfirmed-change.ts";
 import { hasActivated } from "../../state/node-attempt.ts";
-import { type Baseline, baselineOf, isUndoing } from "../../state/operation-record.ts";
+import {
+  type Baseline,
+  baselineOf,
+  isUndoing,
+  type OperationRecord,
+  undoesNetwork,
+} from "../../state/operation-record.ts";
 import { isLatestNetworkChange, loadPreviousNetworks } from "./previous-networks.ts";
 import { restorePreviousState } from "./restore-node.ts";
-import { lastTaskOf } from "./revert-node.ts";
+import { lastTaskOf, storedFailure } from "./revert-node.ts";
 import { rollOut } from "./roll-out.ts";
 import { type Alarm, watchChangedNodes } from "./watch-changed-nodes.ts";
 
@@ -25,6 +31,7 @@ export async function guardChangedNodes(
   execution: Execution,
 ): Promise<ExecutionResult> {
   await loadPreviousNetworks(execution);
+  execution.lateFailure = findInterruptedUndo(execution.journal.current());
   const over = new AbortController();
   const signal = AbortSignal.any([execution.signal, over.signal]);
   let bug: unknown;
@@ -34,7 +41,7 @@ export async function guardChangedNodes(
   watchChangedNodes((alarm) => intervene(alarm, keepBug, execution), { ...execution, signal }).catch(keepBug);
 
   try {
-    let result = await work(execution);
+    let result = await (execution.lateFailure ? rollOut([], execution) : work(execution));
     // The failure came while no rollout was running, such as during the pulls between two rounds.
     while (execution.lateFailure && !execution.lateFailure.isKnownToRollout && !signal.aborted) {
       bug ??= result.bug;
@@ -45,6 +52,15 @@ export async function guardChangedNodes(
     over.abort();
     await execution.lateFailure?.undoing;
   }
+}
+
+/** A run that resumes the undo of a network change ends as the earlier run would have, without any other work. */
+function findInterruptedUndo({ nodes, carryover }: OperationRecord): Execution["lateFailure"] {
+  const undoing = nodes.find(undoesNetwork);
+  if (undoing === undefined) return undefined;
+
+  const name = carryover.inconclusiveAttempts.at(-1)?.node ?? "";
+  return { name, message: storedFailure(undoing), withNetwork: true, isRepeat: false, undoing: Promise.resolve() };
 }
 
 /** Changes the journal in one turn of the event loop, so that no task or decision sees half of it. */

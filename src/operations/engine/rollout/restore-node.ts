@@ -100,8 +100,9 @@ async function restore({ task, cause, failure }: Restoration, execution: Executi
   await context.write({ step: "revert", config: isAlreadyActive ? undefined : config }, async (detail) => {
     const target = isMixed ? "network settings" : "config";
     detail(`to its previous ${needsTalosRollback ? "Talos" : target}`);
-    // Another try would make Talos restore the unconfirmed config.
-    if (isMixed && !facts.stagedConfig) return tryAndSave(context, config);
+    // With a config in try mode, another try would make Talos restore that one.
+    const hasBootedSince = facts.bootTime * 1000 > execution.journal.current().startedAt;
+    if (isMixed && hasBootedSince && !facts.stagedConfig) return tryAndSave(context, config);
 
     const mode = strategy === "apply" ? "no-reboot" : "staged";
     if (!isAlreadyActive) await ports.nodeControl.apply(node, { config, mode }, { signal });
@@ -121,7 +122,7 @@ function chooseConfig(node: Node, live: LiveNode, execution: Execution) {
   return { previousConfig: mixed ?? kept, isMixed: mixed !== undefined };
 }
 
-/** Tries old network settings that have never run with the node's later changes, such as a Talos that renames links. */
+/** Tries old network settings that have never run in this boot, which may have renamed the links. */
 async function tryAndSave(context: NodeContext, config: Uint8Array): Promise<void> {
   const { node, ports, limits, clock, signal } = context;
   const revertAfterSeconds = limits.stabilizationSeconds + 2 * apiSeconds;

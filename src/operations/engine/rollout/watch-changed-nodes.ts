@@ -63,12 +63,14 @@ function listUnconfirmed({ nodes, journal, cluster }: Execution): readonly Node[
 }
 
 function mapEndangered(execution: Execution): ReadonlyMap<Node, readonly Node[]> {
-  const { journal, nodes, intent } = execution;
+  const { journal, nodes, intent, cluster, clock } = execution;
   const present = nodes.filter(({ name }) => !intent.absent?.includes(name));
   const unconfirmed = listUnconfirmed(execution);
   return findEndangered(journal.current(), present, {
     unconfirmed,
     canUndo: (name) => canUndoNetwork(name, execution),
+    settings: cluster.operations,
+    now: clock.now(),
   });
 }
 
