@@ -121,6 +121,9 @@ describe("in a later round", () => {
     const result = await operate("sync --accept-downtime --allow network", afterNetworkRound("w3", "drain", loseFirst));
 
     expect(namesOf(hasChange)).toEqual(["w1", "w2"]);
+    expect(result?.prepared.findings.map(({ message }) => message)).toContain(
+      "With --allow network, a confirmed network change isn't rolled back after later changes or `continue`",
+    );
     expect(result?.progress.reason?.message).toContain("The network change is still applied to w2.");
   });
 });

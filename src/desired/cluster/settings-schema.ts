@@ -385,7 +385,7 @@ const operations = z.strictObject({
   ),
   autoRevert: optional(
     z.boolean(),
-    "Automatically roll back a node that fails after a change (default: true). A network change without a reboot is always rolled back.",
+    "Automatically roll back a node that fails after a change (default: true). A network change is always rolled back while it is in try mode.",
   ),
   testPod: optional(
     z.union([matching(/^[a-z0-9[][\w.:/@[\]-]*$/, testPodRule), z.literal(false)], testPodRule),

@@ -10,9 +10,10 @@ import type { GateFinding } from "../../../health/gate.ts";
 import { rollsOutConfig } from "../../../health/intent.ts";
 import { endpoint } from "../../../health/node-probes/endpoint.ts";
 import type { ConsentName } from "../../../shared/consents.ts";
-import { lastingRisks, risksAfterBoot } from "../../rules/can-revert.ts";
+import { lastingRisks, risksAfterBoot, risksOnNetwork } from "../../rules/can-revert.ts";
 import { takesEffect } from "../../state/planned-task.ts";
 import { changingTasks, type ExecutablePlan, hasDisruptiveWork, listDisruptions } from "../planning/executable-plan.ts";
+import { listNetworkTasks } from "./gate-network.ts";
 
 interface Safeguard {
   /** Lists the command's flags that disable the safeguard. */
@@ -77,6 +78,12 @@ const safeguards: readonly Safeguard[] = [
     applies: (plan, cluster) => canRollBack(plan, cluster) && takesNodeDown(plan),
     effect: "a node isn't rolled back once it has rebooted and passed verification",
     risk: "If the change turns out to be faulty later, the earlier nodes keep it.",
+  },
+  {
+    flagsOf: allows(risksOnNetwork),
+    applies: (plan, cluster) => canRollBack(plan, cluster) && listNetworkTasks(plan).length > 1,
+    effect: "a confirmed network change isn't rolled back after later changes or `continue`",
+    risk: "If it takes the first node offline by then, the other nodes can follow.",
   },
   {
     flagsOf: allows(endpoint.consents ?? []),

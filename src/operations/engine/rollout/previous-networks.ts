@@ -8,13 +8,10 @@
 import type { Node } from "../../../desired/cluster/cluster.ts";
 import { compareConfigs } from "../../../diff/compare-configs.ts";
 import { changesNetwork, extractNetwork, withNetworkOf } from "../../../diff/network-changes.ts";
-import type { ConsentName } from "../../../shared/consents.ts";
 import { encodeMachineConfig, parseSimilarConfig } from "../../../talos/tree/machine-config.ts";
 import type { Execution } from "../../execution/execution.ts";
+import { risksOnNetwork } from "../../rules/can-revert.ts";
 import { sealNetworks, unsealNetworks } from "../../state/sealed-networks.ts";
-
-/** With these consents, the rest of a config may depend on the new network settings, as on a new address. */
-const dependentRisks: readonly ConsentName[] = ["control-plane", "identity", "network"];
 
 /** Reads the settings that earlier runs have kept. */
 export async function loadPreviousNetworks({ journal, id, previousNetworks, readKey }: Execution): Promise<void> {
@@ -52,7 +49,7 @@ export function withPreviousNetwork(node: Node, config: Uint8Array, execution: E
 /** Checks whether a network change that a node has confirmed can be undone, with or without the rest of its config. */
 export function canUndoNetwork(name: string, execution: Execution): boolean {
   const { previousNetworks, intent } = execution;
-  const standsAlone = !intent.consents.allow?.some((consent) => dependentRisks.includes(consent));
+  const standsAlone = !intent.consents.allow?.some((consent) => risksOnNetwork.includes(consent));
   return previousNetworks.has(name) && (standsAlone || isLatestNetworkChange(name, execution));
 }
 
