@@ -3,6 +3,7 @@
 import { describe, expect, it } from "vitest";
 import type { OperationProgress, StepName } from "../../src/operations/state/operation.ts";
 import type { OperationRecord } from "../../src/operations/state/operation-record.ts";
+import { atStep } from "../support/world/at-step.ts";
 import { nodesNamed, outcomeOf } from "../support/world/lacking.ts";
 import { operateScene } from "../support/world/operate-scene.ts";
 import { machineToken, needsReboot, routingRule, syncing } from "../support/world/sync-configs.ts";
@@ -149,7 +150,7 @@ describe("if the first node is lost after its reboot", () => {
       { machine: needsReboot },
       "    operations: { rebootTimeout: 2m }\n",
     );
-    world.bootMs = 90_000;
+    world.bootMs = 118_000;
 
     expect(outcomeOf(await operate("sync --accept-downtime"))).toBe("succeeded");
   });
@@ -196,6 +197,58 @@ describe.each([
     expect([first, namesOf(hasChange), namesOf(({ cordon }) => cordon !== undefined)]).toEqual([undefined, ["w1"], []]);
     expect(result?.progress.reason?.message).toMatch(/^w1 became unhealthy .* was rolled back on /);
   });
+});
+
+it("an undone node still loses a Talos that breaks it", async () => {
+  const { world, operate, afterNetworkRound } = await changingNetwork({ talos: "v1.13.9" });
+  world.defects = ({ node, runs }) => (node.name === "w2" && runs.version === "v1.13.9" ? [{ part: "kubelet" }] : []);
+
+  const result = await operate(
+    "sync --accept-downtime",
+    afterNetworkRound("w2", "wait", () => world.cutOff("w1", 90_000)),
+  );
+
+  const w2 = world.at("w2");
+  expect([outcomeOf(result), w2.runs.version, hasChange(w2), w2.cordon]).toEqual([
+    "canary_failed",
+    "v1.13.8",
+    false,
+    undefined,
+  ]);
+});
+
+it("continue also makes up for a second undo in the repeated round", async () => {
+  const nodes = nodesNamed("m1", "m2", "m3", "w1", "w2", "w3");
+  const configs = syncing({ machine: machineToken }, { documents: routingRule, machine: machineToken + needsReboot });
+  const scene = await operateScene({ nodes, ...configs });
+  const { world } = scene;
+  await scene.operate(
+    "sync",
+    atStep("w1", "drain", () => world.cutOff("m2", 35_000)),
+  );
+  const second = await scene.continue(atStep("m3", "verify", () => world.cutOff("w2", 35_000)));
+
+  expect([outcomeOf(second), outcomeOf(await scene.continue())]).toEqual(["waiting", "succeeded"]);
+});
+
+it("a canceled undo asks for continue, and a new sync needs consent", async () => {
+  const { world, operate, prepare, afterNetworkRound, loseFirst } = await changingNetwork({ machine: needsReboot });
+  const cancel = new AbortController();
+  const process = world.process("canceled");
+  process.afterWrite = () => {
+    if (world.record?.nodes.some(({ phase }) => phase.kind === "reverting")) cancel.abort();
+  };
+
+  const options = { ...afterNetworkRound("w3", "drain", loseFirst), process, signal: cancel.signal };
+  const result = await operate("sync --accept-downtime", options);
+  const { findings } = await prepare("sync --accept-downtime --exclude w1");
+
+  const hint = expect.stringMatching(/^Run `continue` to finish the rollback/);
+  expect(result?.progress.reason).toMatchObject({
+    message: expect.stringContaining("The rollback isn't complete on w2, w3, m1, after w1 became unhealthy"),
+    hint,
+  });
+  expect(findings.filter(({ severity }) => severity === "error")).toMatchObject([{ consent: "network", hint }]);
 });
 
 it("a rollback that can't get the lock is reported", async () => {

@@ -1,9 +1,19 @@
+import { shortList } from "../../shared/plain-text.ts";
 import type { ExecutionResult } from "../execution/execution.ts";
 import type { Journal } from "../execution/journal.ts";
 import { hasRecordedCordon, isUnfinishedAfterCordon, mayBeCordoned } from "../state/node-attempt.ts";
 import { isFinal, type Reason } from "../state/operation.ts";
-import { hasUnverifiedChange, type NodeRecord, namesWithFault, waitingCode } from "../state/operation-record.ts";
+import {
+  hasUnverifiedChange,
+  isUndoing,
+  isUndoingNetwork,
+  type NodeRecord,
+  namesWithFault,
+  waitingCode,
+} from "../state/operation-record.ts";
 import { gitRevertHint, withRevertHint } from "../state/revert-hint.ts";
+import { finishUndoHint } from "./gates/gate-network.ts";
+import { storedFailure } from "./rollout/revert-node.ts";
 
 /** Returns the result's reason, with the nodes that are still cordoned and the advice on how to revert. */
 export function completeReason(result: ExecutionResult, journal: Journal): Reason | undefined {
@@ -12,8 +22,21 @@ export function completeReason(result: ExecutionResult, journal: Journal): Reaso
 
   // A pause normally removes the cordons, so it only mentions those that are left.
   const cordoned = journal.nodes().filter(state === "paused" ? mayBeCordoned : isUnfinishedAfterCordon);
-  return withRevertAdvice(withCordons(reason, cordoned, journal), result, journal);
+  return withRevertAdvice(withCordons(withUnfinishedUndo(reason, journal), cordoned, journal), result, journal);
 }
+
+function withUnfinishedUndo(reason: Reason, journal: Journal): Reason {
+  const undoing = journal.nodes().filter(isUndoing);
+  if (undoing.length === 0) return reason;
+
+  const names = undoing.map(({ name }) => name);
+  const cause = journal.nodes().find(isUndoingNetwork);
+  const message = `${reason.message}. The rollback isn't complete on ${shortList(names, 10)}`;
+  if (cause === undefined) return { ...reason, message };
+  return { ...reason, message: `${message}, after ${storedFailure(cause)}`, hint: `${finishUndoHint} ${keepHint}` };
+}
+
+const keepHint = "To keep the network change instead, run `<command> --allow network`.";
 
 /** Appends each node's cordon state to a reason. Uses the journal, because Kubernetes may be unreachable. */
 function withCordons(reason: Reason, cordoned: readonly NodeRecord[], journal: Journal): Reason {

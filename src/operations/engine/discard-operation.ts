@@ -11,7 +11,7 @@ import { shortList } from "../../shared/plain-text.ts";
 import { releaseUnused } from "../execution/journal-lease.ts";
 import type { ClusterLock } from "../ports/cluster-lock.ts";
 import { mayBeCordoned } from "../state/node-attempt.ts";
-import { isFinished, type OperationRecord, openChangeOf } from "../state/operation-record.ts";
+import { isFinished, isUndoingNetwork, type OperationRecord, openChangeOf } from "../state/operation-record.ts";
 import { transitionStatus } from "../state/operation-status.ts";
 
 /**
@@ -44,11 +44,14 @@ export function describeDiscardedOperation(
   // A node's entry only describes the current round, which is the first of `rounds`.
   const hasLaterRounds = rounds.length > 1;
   const unfinished = nodes.filter((node) => !isFinished(node) || hasLaterRounds).map(({ name }) => name);
+  const undoing = nodes.filter(isUndoingNetwork).map(({ name }) => name);
   const cordoned = nodes.filter(mayBeCordoned).map(({ name }) => name);
   const inTryMode = nodes.filter((node) => (openChangeOf(node)?.revertsAt ?? 0) > now).map(({ name }) => name);
 
   const sentences = [`Operation ${id} was aborted and no longer blocks other commands`];
   if (unfinished.length > 0) sentences.push(`It didn't finish on ${shortList(unfinished, 4)}`);
+  if (undoing.length > 0)
+    sentences.push(`A network change that took a node offline may stay on ${shortList(undoing, 4)}`);
   if (cordoned.length > 0) {
     sentences.push(
       `${shortList(cordoned, 4)} will stay cordoned. Run \`sync\` to uncordon each node once it is healthy`,

@@ -9,7 +9,7 @@
 import { sha256 } from "../../diff/digest-plan.ts";
 import { describeAffectedNode } from "../state/bad-changes.ts";
 import type { Reason } from "../state/operation.ts";
-import { isUndoing, revertsWithoutReboot } from "../state/operation-record.ts";
+import { revertsWithoutReboot } from "../state/operation-record.ts";
 import type { PlannedTask } from "../state/planned-task.ts";
 import { findBroken } from "./changed-nodes.ts";
 import type { Failure } from "./rollout.ts";
@@ -66,11 +66,9 @@ export function describeAffectedNodes(failures: Failures, scope: RolloutScope): 
 /** Describes which affected nodes were reverted and which weren't, as sentences without periods. */
 export function summarizeAffectedNodes(failures: Failures, scope: RolloutScope): readonly string[] {
   const undone = [...scope.nodes.values()].filter(isUndone).map(({ name }) => name);
-  const unfinished = [...scope.nodes.values()].filter(({ entry }) => isUndoing(entry)).map(({ name }) => name);
   const remaining = findAffectedNodes(failures, scope).map(({ name }) => name);
   return [
     ...(undone.length > 0 ? [`The change was also rolled back on ${undone.join(", ")}`] : []),
-    ...(unfinished.length > 0 ? [`The rollback isn't complete on ${unfinished.join(", ")}`] : []),
     ...(remaining.length > 0 ? [`The change is still applied to ${remaining.join(", ")}`] : []),
   ];
 }

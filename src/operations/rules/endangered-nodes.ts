@@ -1,23 +1,16 @@
 /** Finds the nodes that would follow a node which a network change has taken offline. */
 
-import type { Node, OperationSettings } from "../../desired/cluster/cluster.ts";
+import type { Node } from "../../desired/cluster/cluster.ts";
 import { mayHaveRebooted } from "../state/node-attempt.ts";
-import {
-  bootSecondsLeft,
-  isUndoing,
-  isVerified,
-  type NodeRecord,
-  type OperationRecord,
-} from "../state/operation-record.ts";
+import { isUndoing, isVerified, type NodeRecord, type OperationRecord } from "../state/operation-record.ts";
 
 interface Situation {
   /** The nodes with an unconfirmed change, which is undone after any late failure. */
   readonly unconfirmed: readonly Node[];
   /** Checks whether a node's confirmed network change can be undone. */
   readonly canUndo: (name: string) => boolean;
-  readonly settings: OperationSettings;
-  /** Unix milliseconds. */
-  readonly now: number;
+  /** Checks whether the operation has stopped waiting for a node's reboot. A network change may only fail at a boot. */
+  readonly isOverdue: (entry: NodeRecord) => boolean;
 }
 
 /**
@@ -31,7 +24,7 @@ interface Situation {
 export function findEndangered(
   { networkChangedNodes = [], nodes: entries }: Pick<OperationRecord, "networkChangedNodes" | "nodes">,
   nodes: readonly Node[],
-  { unconfirmed, canUndo, settings, now }: Situation,
+  { unconfirmed, canUndo, isOverdue }: Situation,
 ): ReadonlyMap<Node, readonly Node[]> {
   if (networkChangedNodes.length === 0) return new Map();
 
@@ -42,8 +35,10 @@ export function findEndangered(
     return node && entry ? [{ node, entry }] : [];
   });
 
+  const mustBeBack = (entry: NodeRecord) =>
+    entry.phase.kind === "changing" && (entry.attempt?.step === "uncordon" || isOverdue(entry));
   const firstOfRoles = [...Map.groupBy(changed, ({ node }) => node.role).values()].flatMap((peers) => [
-    ...peers.slice(0, 1).filter(({ entry }) => mustBeOnline(entry) || mustBeBack(entry, settings, now)),
+    ...peers.slice(0, 1).filter(({ entry }) => mustBeOnline(entry) || mustBeBack(entry)),
     ...peers.filter(({ entry }) => mustBeOnline(entry) && !mayHaveRebooted(entry)).slice(0, 1),
   ]);
 
@@ -65,16 +60,4 @@ function isBeingReverted(entry: NodeRecord): boolean {
 /** A node's work in a later round, such as an image pull or a drain, only takes it offline with its reboot. */
 export function mustBeOnline(entry: NodeRecord): boolean {
   return isVerified(entry) || (entry.phase.kind === "changing" && !mayHaveRebooted(entry));
-}
-
-/** The time that the guard needs to act before a node's own task gives up on it, and ends the operation. */
-const reactionSeconds = 30;
-
-/**
- * Checks for a node that has returned from its reboot, or is about to time out. A network change may only fail at a
- * boot, and the next power cut would then cost all nodes.
- */
-function mustBeBack({ phase, attempt }: NodeRecord, settings: OperationSettings, now: number): boolean {
-  if (phase.kind !== "changing") return false;
-  return attempt?.step === "uncordon" || bootSecondsLeft(attempt?.disruption, settings, now) <= reactionSeconds;
 }

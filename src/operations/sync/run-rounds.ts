@@ -53,12 +53,13 @@ export async function runRounds(plan: SyncPlan, execution: Execution): Promise<E
 /** Puts a round first for the nodes that have lost their network change after its round was over. */
 function repeatUndoneRound({ journal, previousNetworks }: Execution): void {
   const { rounds = [], networkChangedNodes = [] } = journal.current();
-  const hasChange = new Set(networkChangedNodes);
+  const [current] = rounds;
+  const isCovered = new Set([...networkChangedNodes, ...(current?.isNetwork ? current.nodes : [])]);
   const nodes = journal
     .nodes()
     .filter(({ phase, changedEarlier }) => phase.kind === "reverted" && changedEarlier)
-    .flatMap(({ name }) => (previousNetworks.has(name) && !hasChange.has(name) ? name : []));
-  if (nodes.length === 0 || rounds[0]?.isNetwork) return;
+    .flatMap(({ name }) => (previousNetworks.has(name) && !isCovered.has(name) ? name : []));
+  if (nodes.length === 0) return;
 
   // The rest of the config may depend on a later reboot.
   const isNetwork = rounds.some(({ kind }) => kind === "nodes" || kind === "config");

@@ -26,7 +26,7 @@ import { gateFlags } from "./gate-flags.ts";
 import { gateJournalSize } from "./gate-journal-size.ts";
 import { gateKnownFaults } from "./gate-known-faults.ts";
 import { gateLock } from "./gate-lock.ts";
-import { gateRepeatedNetwork, gateUntriedNetwork, listUntried } from "./gate-network.ts";
+import { gateInterruptedUndo, gateRepeatedNetwork, gateUntriedNetwork, listUntried } from "./gate-network.ts";
 import { gateNewerTalos } from "./gate-newer-talos.ts";
 import { gateOlderTalos } from "./gate-older-talos.ts";
 import { gateOtherTools } from "./gate-other-tools.ts";
@@ -80,6 +80,7 @@ export async function withCommonGates(
     ...gateFirewall(plan, inputs),
     ...gateUntriedNetwork(plan),
     ...gateRepeatedNetwork(plan, spec.previous ? undefined : found),
+    ...gateInterruptedUndo(plan, spec.previous ? undefined : found),
     ...(await gateTrustdOrder(plan, inputs, ports)),
     ...(await gateRefusedConfigs(plan, inputs, ports)),
     ...gateUnverified(plan),

@@ -3,9 +3,9 @@ import { factsIn } from "../../../health/observe-cluster.ts";
 import { requireConsent } from "../../../health/require-consent.ts";
 import { shortList } from "../../../shared/plain-text.ts";
 import { isRevertOf } from "../../rules/rollout-scope.ts";
-import type { OperationRecord } from "../../state/operation-record.ts";
+import { isUndoingNetwork, type OperationRecord } from "../../state/operation-record.ts";
 import type { PlannedTask } from "../../state/planned-task.ts";
-import type { ExecutablePlan } from "../planning/executable-plan.ts";
+import { changingTasks, type ExecutablePlan } from "../planning/executable-plan.ts";
 
 /** Requires consent for a network change that can't be applied in try mode. */
 export function gateUntriedNetwork(plan: ExecutablePlan): readonly GateFinding[] {
@@ -33,6 +33,27 @@ export function gateRepeatedNetwork(
   const hint =
     "Check at its console whether the change has cut it off. If so, this change can do the same to more nodes.";
   return [requireConsent("network", { code: "dangerous_change", message, evidence: [], hint }, plan.intent.consents)];
+}
+
+export const finishUndoHint = "Run `continue` to finish the rollback.";
+
+/** Requires consent to replace the journal of an interrupted undo, which has the only copy of the previous settings. */
+export function gateInterruptedUndo(
+  plan: ExecutablePlan,
+  unfinished: OperationRecord | undefined,
+): readonly GateFinding[] {
+  const names = unfinished?.nodes.filter(isUndoingNetwork).map(({ name }) => name) ?? [];
+  if (names.length === 0 || unfinished?.status.kind === "discarded" || changingTasks(plan).length === 0) return [];
+
+  const message = `The unfinished operation hasn't rolled back its network change on ${shortList(names, 8)}`;
+  const evidence = ["a node went offline after that change, and these nodes can follow"];
+  return [
+    requireConsent(
+      "network",
+      { code: "dangerous_change", message, evidence, hint: finishUndoHint },
+      plan.intent.consents,
+    ),
+  ];
 }
 
 /** Names the nodes with a network change that isn't tried. */

@@ -102,7 +102,7 @@ async function restore({ task, cause, failure }: Restoration, execution: Executi
     detail(`to its previous ${needsTalosRollback ? "Talos" : target}`);
     // With a config in try mode, another try would make Talos restore that one.
     const hasBootedSince = facts.bootTime * 1000 > execution.journal.current().startedAt;
-    if (isMixed && hasBootedSince && !facts.stagedConfig) return tryAndSave(context, config);
+    if (isMixed && hasBootedSince && !hasRebooted && !facts.stagedConfig) return tryAndSave(context, config);
 
     const mode = strategy === "apply" ? "no-reboot" : "staged";
     if (!isAlreadyActive) await ports.nodeControl.apply(node, { config, mode }, { signal });

@@ -6,16 +6,30 @@
  */
 
 import type { Node } from "../../../desired/cluster/cluster.ts";
-import { isMismatch, isRegression, type Symptom, waitsForTime } from "../../../health/node-symptoms.ts";
+import {
+  isMismatch,
+  isRegression,
+  isUnreachableSymptom,
+  type Symptom,
+  waitsForTime,
+} from "../../../health/node-symptoms.ts";
 import { revertHint } from "../../../health/repair.ts";
 import { ignoreUserError, UserError } from "../../../shared/errors.ts";
 import type { Execution } from "../../execution/execution.ts";
 import type { JournalUpdate } from "../../execution/journal.ts";
 import type { NodeTask, NodeView } from "../../execution/node-task.ts";
 import { findUnhealthy } from "../../execution/unhealthy-node.ts";
+import { obstacleOfSymptoms } from "../../rules/classify-failure.ts";
+import { meaningOf } from "../../rules/obstacles.ts";
 import type { Failure } from "../../rules/rollout.ts";
 import { mayHaveRebooted } from "../../state/node-attempt.ts";
-import { baselineOf, isUndoing, type NodeRecord, type OperationRecord } from "../../state/operation-record.ts";
+import {
+  baselineOf,
+  isUndoing,
+  type NodeRecord,
+  type OperationRecord,
+  openChangeOf,
+} from "../../state/operation-record.ts";
 import { describePendingReboot, pendingReboot } from "../../state/pending-reboot.ts";
 import { gitRevertHint } from "../../state/revert-hint.ts";
 import { rebootNode } from "../../steps/reboot-node.ts";
@@ -93,7 +107,7 @@ export async function undoChange(
   const revert = {
     task,
     cause: "other-node",
-    failure: `The change applied to ${node.name} failed on another node`,
+    failure: storedFailure(entry) || `The change applied to ${node.name} failed on another node`,
   } as const;
   const isRevertPossible = isUndoing(entry) || (await beginLateRevert(node, revert, execution));
   if (!isRevertPossible) return () => undefined;
@@ -109,8 +123,23 @@ export async function undoChange(
   const pendingRebootError = await findPendingRebootError(revert, execution);
   if (pendingRebootError !== undefined) throw pendingRebootError;
 
-  await verifyRevert(task, execution);
-  return () => journal.note(node.name, { kind: "restored" });
+  try {
+    await verifyRevert(task, execution);
+    return () => journal.note(node.name, { kind: "restored" });
+  } catch (error) {
+    const before = execution.previousStates.get(node.name)?.before;
+    if (!(error instanceof UserError) || before?.config === undefined || !isOwnHarm(error, entry, execution))
+      throw error;
+    return () => journal.note(node.name, { kind: "revert", cause: "harm", failure: error.message, before });
+  }
+}
+
+/** Checks whether the undo has interrupted a change that rebooted the node, and that change has broken the node. */
+function isOwnHarm(error: UserError, entry: NodeRecord | undefined, { intent }: Execution): boolean {
+  const symptoms = findUnhealthy(error)?.symptoms;
+  const wasInterrupted = mayHaveRebooted(entry) && openChangeOf(entry)?.changeKind !== undefined;
+  if (!wasInterrupted || symptoms === undefined || symptoms.some(isUnreachableSymptom)) return false;
+  return meaningOf(obstacleOfSymptoms(symptoms, entry), intent.consents) === "harm";
 }
 
 /** Restores and verifies the node. Even a successful revert returns an error, because the operation has failed. */

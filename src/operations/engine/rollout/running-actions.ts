@@ -16,7 +16,9 @@ import { bugOf, type Execution, reasonToEnd, recordFault } from "../../execution
 import { type NodeTask, viewOf } from "../../execution/node-task.ts";
 import { findUnhealthy } from "../../execution/unhealthy-node.ts";
 import type { Action, Failure } from "../../rules/rollout.ts";
+import { beginUndo } from "./begin-undo.ts";
 import { type ActionOutcome, createActionPerformer } from "./create-action-performer.ts";
+import { type Alarm, raiseIfAtRisk, unreachable } from "./watch-changed-nodes.ts";
 
 export class RunningActions {
   /** The collected failures, by node. They are never removed, because any failure ends the rollout. */
@@ -112,6 +114,7 @@ export class RunningActions {
     const { underWay } = this.#execution;
     underWay.add(name);
     const outcome = await performing;
+    if (kind === "change" && outcome.kind === "stop") await this.#undoIfLost(name, outcome.error);
     underWay.delete(name);
 
     if (outcome.kind === "continue") {
@@ -125,5 +128,17 @@ export class RunningActions {
     const symptoms = kind === "revert" ? this.failures.get(name)?.symptoms : findUnhealthy(error)?.symptoms;
     const cause = { action: kind, symptoms, limit: findUnhealthy(error)?.limit };
     this.#ended.set(name, () => this.failures.set(name, { ...reasonToEnd(error, signal), ...cause }));
+  }
+
+  /** A node that doesn't return from its reboot ends the rollout, so the guard has no time to notice that itself. */
+  async #undoIfLost(name: string, error: unknown): Promise<void> {
+    const execution = this.#execution;
+    const failed = execution.nodes.find((node) => node.name === name);
+    if (!failed || !findUnhealthy(error)?.symptoms.some(({ kind }) => kind === "silent")) return;
+
+    const raise = (alarm: Alarm) => beginUndo(alarm, execution);
+    await raiseIfAtRisk({ failed, symptom: unreachable }, true, raise, execution).catch((cause: unknown) => {
+      this.bug ??= bugOf(cause, execution.signal);
+    });
   }
 }

@@ -9,7 +9,7 @@ import type { Execution } from "../../execution/execution.ts";
 import { sampleMs, withTimeout } from "../../execution/poll.ts";
 import { findEndangered } from "../../rules/endangered-nodes.ts";
 import { findLateSymptom, graceSeconds, graceSecondsOf, hasUnconfirmedChange } from "../../rules/unconfirmed-change.ts";
-import { listVerifiedNames } from "../../state/operation-record.ts";
+import { bootSecondsLeft, listVerifiedNames } from "../../state/operation-record.ts";
 import { canUndoNetwork } from "./previous-networks.ts";
 
 export interface Alarm {
@@ -63,14 +63,16 @@ function listUnconfirmed({ nodes, journal, cluster }: Execution): readonly Node[
 }
 
 function mapEndangered(execution: Execution): ReadonlyMap<Node, readonly Node[]> {
-  const { journal, nodes, intent, cluster, clock } = execution;
+  const { journal, nodes, intent, cluster, clock, failing, underWay } = execution;
   const present = nodes.filter(({ name }) => !intent.absent?.includes(name));
   const unconfirmed = listUnconfirmed(execution);
   return findEndangered(journal.current(), present, {
     unconfirmed,
     canUndo: (name) => canUndoNetwork(name, execution),
-    settings: cluster.operations,
-    now: clock.now(),
+    isOverdue: ({ name, attempt }) =>
+      underWay.has(name)
+        ? failing.has(name)
+        : bootSecondsLeft(attempt?.disruption, cluster.operations, clock.now()) === 0,
   });
 }
 
@@ -92,7 +94,8 @@ async function examine(failed: Node, raise: (alarm: Alarm) => void, execution: E
   } while (chooseWatched(execution).has(failed));
 }
 
-async function raiseIfAtRisk(
+/** Raises an alarm if the node's failure puts a reachable node at risk. `isLost`: it has been silent for long enough. */
+export async function raiseIfAtRisk(
   { failed, symptom }: Pick<Alarm, "failed" | "symptom">,
   isLost: boolean,
   raise: (alarm: Alarm) => void,
