@@ -251,6 +251,20 @@ it("a canceled undo asks for continue, and a new sync needs consent", async () =
   expect(findings.filter(({ severity }) => severity === "error")).toMatchObject([{ consent: "network", hint }]);
 });
 
+it("a node that fails after its undo can be repaired without consent", async () => {
+  const { world, operate, prepare, afterNetworkRound } = await changingNetwork({ kubernetes: "v1.34.2" });
+  const failTwice = () => {
+    world.cutOff("w1", 60_000);
+    world.defects = (one) => (one.node.name === "w2" && !runsChange(one) ? [{ part: "kubelet" }] : []);
+  };
+
+  const result = await operate("sync --accept-downtime", afterNetworkRound("w3", "kubelet", failTwice));
+  const plans = [await prepare("reboot w2"), await prepare("sync --accept-downtime")];
+
+  expect(result?.progress.reason?.message).toContain("The rollback isn't complete on w2");
+  expect(plans.flatMap(({ findings }) => findings.filter(({ consent }) => consent === "network"))).toEqual([]);
+});
+
 it("a rollback that can't get the lock is reported", async () => {
   const { world, operate, afterNetworkRound, loseFirst } = await changingNetwork({ machine: needsReboot });
   const loseApiToo = () => {

@@ -6,9 +6,9 @@ import { isFinal, type Reason } from "../state/operation.ts";
 import {
   hasUnverifiedChange,
   isUndoing,
-  isUndoingNetwork,
   type NodeRecord,
   namesWithFault,
+  undoesNetwork,
   waitingCode,
 } from "../state/operation-record.ts";
 import { gitRevertHint, withRevertHint } from "../state/revert-hint.ts";
@@ -30,13 +30,11 @@ function withUnfinishedUndo(reason: Reason, journal: Journal): Reason {
   if (undoing.length === 0) return reason;
 
   const names = undoing.map(({ name }) => name);
-  const cause = journal.nodes().find(isUndoingNetwork);
+  const cause = undoing.find(undoesNetwork);
   const message = `${reason.message}. The rollback isn't complete on ${shortList(names, 10)}`;
   if (cause === undefined) return { ...reason, message };
-  return { ...reason, message: `${message}, after ${storedFailure(cause)}`, hint: `${finishUndoHint} ${keepHint}` };
+  return { ...reason, message: `${message}, after ${storedFailure(cause)}`, hint: reason.hint ?? finishUndoHint };
 }
-
-const keepHint = "To keep the network change instead, run `<command> --allow network`.";
 
 /** Appends each node's cordon state to a reason. Uses the journal, because Kubernetes may be unreachable. */
 function withCordons(reason: Reason, cordoned: readonly NodeRecord[], journal: Journal): Reason {

@@ -26,7 +26,7 @@ import { releaseOnError, releaseUnused } from "../execution/journal-lease.ts";
 import type { HeldLock } from "../ports/cluster-lock.ts";
 import { isLostAgain } from "../state/lost-runs.ts";
 import type { Reason } from "../state/operation.ts";
-import { isUndoingNetwork, type OperationRecord } from "../state/operation-record.ts";
+import { type OperationRecord, undoesNetwork } from "../state/operation-record.ts";
 import { pauseReasonOf, transitionStatus } from "../state/operation-status.ts";
 import { runAfterJobs } from "../steps/run-hooks.ts";
 import { awaitRecovery } from "./await-recovery.ts";
@@ -92,7 +92,7 @@ export function blockingErrors(plan: ExecutablePlan, previous: OperationRecord |
   if (previous === undefined) return errors;
 
   // The run only finishes that rollback. See `guardChangedNodes`.
-  if (previous.nodes.some(isUndoingNetwork)) return [];
+  if (previous.nodes.some(undoesNetwork)) return [];
 
   // A missing etcd member is expected after a reset. If the reset never happened, the node's gates still run later.
   const hasBegunRemoval = previous.nodes.some(

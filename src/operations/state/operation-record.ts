@@ -67,11 +67,6 @@ export function undoesNetwork(record: NodeRecord | undefined): boolean {
   return record?.phase.kind === "reverting" && record.phase.withNetwork === true;
 }
 
-/** Checks whether the node has yet to lose a network change that took another node offline. */
-export function isUndoingNetwork(record: NodeRecord): boolean {
-  return isUndoing(record) && undoesNetwork(record);
-}
-
 /** Checks whether a node has rebooted since its verification. False during a change, or if a boot ID is unknown. */
 export function isUnplannedBoot(record: NodeRecord, boot: string | undefined): boolean {
   const expected = openChangeOf(record) ? undefined : record.verified?.boot;

@@ -2,8 +2,9 @@ import type { GateFinding } from "../../../health/gate.ts";
 import { factsIn } from "../../../health/observe-cluster.ts";
 import { requireConsent } from "../../../health/require-consent.ts";
 import { shortList } from "../../../shared/plain-text.ts";
+import { isOwnConfig } from "../../rules/own-config.ts";
 import { isRevertOf } from "../../rules/rollout-scope.ts";
-import { isUndoingNetwork, type OperationRecord } from "../../state/operation-record.ts";
+import { baselineOf, type NodeRecord, type OperationRecord, undoesNetwork } from "../../state/operation-record.ts";
 import type { PlannedTask } from "../../state/planned-task.ts";
 import { changingTasks, type ExecutablePlan } from "../planning/executable-plan.ts";
 
@@ -42,8 +43,20 @@ export function gateInterruptedUndo(
   plan: ExecutablePlan,
   unfinished: OperationRecord | undefined,
 ): readonly GateFinding[] {
-  const names = unfinished?.nodes.filter(isUndoingNetwork).map(({ name }) => name) ?? [];
-  if (names.length === 0 || unfinished?.status.kind === "discarded" || changingTasks(plan).length === 0) return [];
+  const undoing = unfinished?.status.kind === "discarded" ? [] : (unfinished?.nodes.filter(undoesNetwork) ?? []);
+  if (undoing.length === 0) return [];
+
+  // The rollback may have failed after its write, and a revert in Git replaces the settings itself.
+  const replaced = new Set(
+    changingTasks(plan).flatMap(({ networkChange, intent }) => (networkChange ? intent.node.name : [])),
+  );
+  const keepsChange = (entry: NodeRecord) => {
+    const live = plan.prepared.configs.find(({ name }) => name === entry.name)?.live;
+    if (live === undefined || replaced.has(entry.name)) return false;
+    return !isOwnConfig(live.persistentConfig ?? live.config, [], baselineOf(entry)?.config);
+  };
+  const names = undoing.filter(keepsChange).map(({ name }) => name);
+  if (names.length === 0) return [];
 
   const message = `The unfinished operation hasn't rolled back its network change on ${shortList(names, 8)}`;
   const evidence = ["a node went offline after that change, and these nodes can follow"];

@@ -7,7 +7,7 @@
  */
 
 import { bugOf, type Execution, type ExecutionResult } from "../../execution/execution.ts";
-import { isUndoingNetwork, type OperationRecord } from "../../state/operation-record.ts";
+import { type OperationRecord, undoesNetwork } from "../../state/operation-record.ts";
 import { beginUndo } from "./begin-undo.ts";
 import { loadPreviousNetworks } from "./previous-networks.ts";
 import { storedFailure } from "./revert-node.ts";
@@ -44,7 +44,7 @@ export async function guardChangedNodes(
 
 /** A run that resumes the undo of a network change ends as the earlier run would have, without any other work. */
 function findInterruptedUndo({ nodes, carryover }: OperationRecord): Execution["lateFailure"] {
-  const undoing = nodes.find(isUndoingNetwork);
+  const undoing = nodes.find(undoesNetwork);
   if (undoing === undefined) return undefined;
 
   const name = carryover.inconclusiveAttempts.at(-1)?.node ?? "";
