@@ -4943,7 +4943,7 @@ var init_settings_schema = __esm({
       ),
       autoRevert: optional2(
         boolean2(),
-        "Automatically roll back a node that fails after a change (default: true). A network change without a reboot is always rolled back."
+        "Automatically roll back a node that fails after a change (default: true). A network change is always rolled back while it is in try mode."
       ),
       testPod: optional2(
         union([matching2(/^[a-z0-9[][\w.:/@[\]-]*$/, testPodRule), literal(false)], testPodRule),
