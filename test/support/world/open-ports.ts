@@ -488,8 +488,7 @@ function nodeControl(world: World, process: Process, { changing, underLock }: Wr
     apply: (node, { config, mode, dryRun = false, revertAfterSeconds = 60 }) =>
       act(node, dryRun ? "dry-run" : `apply-${mode}`, (one) => {
         requireValid(config, one);
-        const needsReboot =
-          Buffer.from(config).includes("needs-reboot") && !String(one.config).includes("needs-reboot");
+        const needsReboot = rebootMarks(config).some((mark) => !rebootMarks(one.config).includes(mark));
         const resolved = mode === "auto" ? (needsReboot ? "reboot" : "no-reboot") : mode;
         if (dryRun) return { resolved, warnings: [] };
         one.endTry?.();
@@ -608,6 +607,11 @@ function tryOut(world: World, one: WorldNode, config: Uint8Array, seconds: numbe
     one.staged = undefined;
     world.follow(one);
   });
+}
+
+/** Lists the fields whose value stands for a setting that Talos only applies with a reboot. */
+function rebootMarks(config: Uint8Array | undefined): readonly string[] {
+  return String(Buffer.from(config ?? [])).match(/\w+: "?needs-reboot[\w-]*/g) ?? [];
 }
 
 function removeMember(world: World, id: string): void {
