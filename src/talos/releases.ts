@@ -286,6 +286,8 @@ const table = [
         "patch-keeps-sizes",
         /** A user volume that is a whole disk can have `grow`. */
         "grows-disk-volumes",
+        /** A user volume can be a tmpfs. See Talos v1.15.0, pkg/machinery/config/types/block/user_volume_config.go. */
+        "tmpfs-volumes",
         /** Documents hold the kubeconfigs of the API server's webhooks, so Talos refuses a path to one. */
         "webhook-kubeconfigs",
         /** Talos refuses a PTP device other than `/dev/ptp…`. */

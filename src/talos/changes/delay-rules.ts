@@ -10,6 +10,7 @@ import {
   forwardsPodDns,
   ipv6Key,
   isolatesWorkloads,
+  stayInMemory,
   type Transition,
 } from "./transitions.ts";
 
@@ -202,6 +203,14 @@ const listedRules: readonly DelayRule[] = [
     waitsFor: "new-volume",
     fields: [...ofUserVolumes("provisioning"), "UserVolumeConfig.filesystem"],
     unlessNew: "document",
+    when: (transition) => stayInMemory(transition).includes(false),
+  },
+  // A tmpfs gets its size when it is mounted. See Talos v1.15.0, internal/app/machined/pkg/controllers/block/mount.go.
+  {
+    waitsFor: "restart",
+    fields: ["UserVolumeConfig.provisioning.maxSize"],
+    unlessNew: "document",
+    when: (transition) => stayInMemory(transition).includes(true),
   },
 ];
 

@@ -5,8 +5,16 @@ import { isInSubnet } from "../fields/ip-address.ts";
 import { effectiveConfig, effectiveSettings } from "../forms/effective-config.ts";
 import { etcdForms } from "../forms/kubernetes-forms.ts";
 import { flagOf, revealText, without } from "../forms/values.ts";
-import { childrenOf, comparisonKey, isEmpty, nodeAt, type ScalarNode, scalarsOf } from "../tree/config-node.ts";
-import { type MachineConfig, rootDocument } from "../tree/machine-config.ts";
+import {
+  childrenOf,
+  comparisonKey,
+  isEmpty,
+  nodeAt,
+  type ScalarNode,
+  scalarAt,
+  scalarsOf,
+} from "../tree/config-node.ts";
+import { type ConfigDocument, type MachineConfig, rootDocument } from "../tree/machine-config.ts";
 import { toPlain } from "../tree/to-plain.ts";
 
 /** The documents that a diff changes, before and after. */
@@ -52,6 +60,14 @@ export function forwardsPodDns(config: MachineConfig): boolean {
 export function isolatesWorkloads(config: MachineConfig): boolean {
   // `effectiveSettings` fills in the default, so only an unreadable flag is undefined. It counts as enabled.
   return flagOf(effectiveSettings(config, "SecurityProfileConfig"), "workloadIsolation") !== false;
+}
+
+/** Lists for each changed volume whether it is a tmpfs both before and after the change. */
+export function stayInMemory({ live, desired }: Transition): readonly boolean[] {
+  const isTmpfs = ({ root }: ConfigDocument) => scalarAt(root, "volumeType")?.text === "tmpfs";
+  const before = new Set(live.documents.filter(isTmpfs).map(({ id }) => id.name));
+  const volumes = desired.documents.filter(({ id }) => id.kind?.endsWith("VolumeConfig"));
+  return volumes.map((volume) => isTmpfs(volume) && before.has(volume.id.name));
 }
 
 const subnetKeys = ["subnet", "advertisedSubnets", "listenSubnets"];

@@ -184,7 +184,7 @@ export const storageFields = {
     "1.10",
     object({
       name: requiredString,
-      volumeType: since("1.12", pointer(oneOf("partition", "disk", "directory"))),
+      volumeType: since("1.12", pointer(oneOf("partition", "disk", "directory", "tmpfs"))),
       provisioning: optionalProvisioning,
       filesystem,
       encryption,

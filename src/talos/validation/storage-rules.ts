@@ -90,6 +90,7 @@ export const storageRules: Rules = {
     when(hasType("", "partition"), requireDisk, requireSize),
     when(hasType("disk"), requireDisk, each("provisioning", checkWholeDisk)),
     when(hasType("directory"), checkDirectory),
+    when(hasType("tmpfs"), checkTmpfs),
   ],
   VolumeConfig: [
     ...volumeRules,
@@ -123,6 +124,15 @@ function checkWholeDisk(provisioning: ConfigValue): void {
 function checkDirectory(volume: ConfigValue): void {
   const mount = volume.lacks("directory-mounts") ? "mount" : "mount.disableAccessTime";
   forbidden(`provisioning encryption filesystem ${mount}`, "with volumeType directory")(volume);
+}
+
+function checkTmpfs(volume: ConfigValue): void {
+  requireFeature(volume.at("volumeType"), "tmpfs-volumes", "set to tmpfs");
+  atLeastOne("provisioning.maxSize")(volume);
+  each("provisioning.maxSize", notNegative)(volume);
+
+  const provisioning = "provisioning.minSize provisioning.grow provisioning.diskSelector";
+  forbidden(`${provisioning} encryption filesystem trim scrub`, "with volumeType tmpfs")(volume);
 }
 
 function checkSizes(provisioning: ConfigValue): void {

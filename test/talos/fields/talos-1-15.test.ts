@@ -17,6 +17,7 @@ const [before, version] = ["v1.14.1", "v1.15.0"];
 const origin = { file: "node.yaml" };
 const parse = (change: string) => parseMachineConfig(configWith(change), origin);
 
+const tmpfs = (fields: string) => `UserVolumeConfig {name: a, volumeType: tmpfs, ${fields}}`;
 const nothing = "debug: false";
 const container = (fields: string, name = "a") =>
   `ContainerConfig {name: ${name}, image: "a.test/b@sha256:${"0".repeat(64)}", ${fields}}`;
@@ -53,6 +54,8 @@ describe("validateConfig()", () => {
     "StaticEndpointsConfig {addresses: [192.0.2.1], hostnames: [a.test]}",
     "StoragePoolConfig {name: a, volume: {name: a}}",
     "UserVolumeConfig {name: a, volumeType: disk, provisioning: {grow: true, diskSelector: {match: '!system_disk'}}}",
+    tmpfs("provisioning: {maxSize: 64MiB}"),
+    tmpfs("provisioning: {maxSize: 75%}, mount: {secure: true}"),
     "VirtualMachineProfileConfig {name: a, machine: q35, cpu: {mode: host-model}}",
     "VolumeConfig {name: EPHEMERAL, trim: {chunkDelay: 0s}}",
     "WorkloadResourceConfig {kubepods: {memory: {limit: 8GiB}}}",
@@ -95,6 +98,10 @@ describe("validateConfig()", () => {
     ["value_conflict", `${tokenWebhook} + cluster.apiServer.extraArgs: ${tokenFlag}`],
     ["value_conflict", container("dependsOn: {time: true}, lifecycle: {dependsOn: {time: true}}")],
     ["value_conflict", container("lifecycle: {dependsOn: {containers: [{name: a}]}}")],
+    ["value_forbidden", tmpfs("provisioning: {minSize: 1MiB, maxSize: 2MiB}")],
+    ["value_forbidden", tmpfs("provisioning: {maxSize: 2MiB}, filesystem: {type: xfs}")],
+    ["value_invalid", tmpfs("provisioning: {maxSize: -2MiB}")],
+    ["value_missing", tmpfs("mount: {secure: true}")],
     ["value_duplicate", `${vxlan()} + LinkConfig {name: a}`],
     ["value_forbidden", "ExternalVolumeConfig {name: a, filesystemType: nfs, mount: {virtiofs: {tag: a}}}"],
   ])("finds %s in %s", async (code, change) => {
@@ -202,4 +209,14 @@ test.each([
   const place = path.split(".").reduce(placeBelow, documentPlace({ apiVersion: "v1alpha1", kind }));
 
   expect(place.class).toBe(visibility);
+});
+
+test.each([
+  ["tmpfs", "", "restart"],
+  ["partition", ", diskSelector: {match: a}", "new-volume"],
+])("a new size of a %s volume waits for its own event", (type, selector, waitsFor) => {
+  const sized = (size: string) =>
+    parse(`UserVolumeConfig {name: a, volumeType: ${type}, provisioning: {maxSize: ${size}${selector}}}`);
+
+  expect(findDelays(compareConfigs(sized("1GiB"), sized("2GiB")), version)).toMatchObject([{ waitsFor }]);
 });
