@@ -44231,7 +44231,7 @@ var storageFields = {
     "1.10",
     object2({
       name: requiredString,
-      volumeType: since("1.12", pointer(oneOf("partition", "disk", "directory"))),
+      volumeType: since("1.12", pointer(oneOf("partition", "disk", "directory", "tmpfs"))),
       provisioning: optionalProvisioning,
       filesystem,
       encryption: encryption2,
