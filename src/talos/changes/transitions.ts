@@ -4,16 +4,8 @@ import { isDeepStrictEqual } from "node:util";
 import { isInSubnet } from "../fields/ip-address.ts";
 import { effectiveConfig, effectiveSettings } from "../forms/effective-config.ts";
 import { etcdForms } from "../forms/kubernetes-forms.ts";
-import { flagOf, revealText, without } from "../forms/values.ts";
-import {
-  childrenOf,
-  comparisonKey,
-  isEmpty,
-  nodeAt,
-  type ScalarNode,
-  scalarAt,
-  scalarsOf,
-} from "../tree/config-node.ts";
+import { flagOf, revealText, without, writtenAt } from "../forms/values.ts";
+import { childrenOf, comparisonKey, isEmpty, nodeAt, type ScalarNode, scalarsOf } from "../tree/config-node.ts";
 import { type ConfigDocument, type MachineConfig, rootDocument } from "../tree/machine-config.ts";
 import { toPlain } from "../tree/to-plain.ts";
 
@@ -64,7 +56,7 @@ export function isolatesWorkloads(config: MachineConfig): boolean {
 
 /** Lists for each changed volume whether it is a tmpfs both before and after the change. */
 export function stayInMemory({ live, desired }: Transition): readonly boolean[] {
-  const isTmpfs = ({ root }: ConfigDocument) => scalarAt(root, "volumeType")?.text === "tmpfs";
+  const isTmpfs = ({ root }: ConfigDocument) => writtenAt(root, "volumeType") === "tmpfs";
   const before = new Set(live.documents.filter(isTmpfs).map(({ id }) => id.name));
   const volumes = desired.documents.filter(({ id }) => id.kind?.endsWith("VolumeConfig"));
   return volumes.map((volume) => isTmpfs(volume) && before.has(volume.id.name));
