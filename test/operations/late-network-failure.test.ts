@@ -249,6 +249,17 @@ it("a canceled undo asks for continue, and a new sync needs consent", async () =
     hint,
   });
   expect(findings.filter(({ severity }) => severity === "error")).toMatchObject([{ consent: "network", hint }]);
+
+  // These plans don't read the configs of the nodes that still have the change.
+  for (const line of ["reboot w3", "sync w3", "etcd defrag --accept-downtime"]) {
+    expect((await prepare(line)).findings).toContainEqual(
+      expect.objectContaining({
+        severity: "error",
+        message: expect.stringMatching(/network change on w2, w3, m1$/),
+        hint,
+      }),
+    );
+  }
 });
 
 it("a node that fails after its undo can be repaired without consent", async () => {

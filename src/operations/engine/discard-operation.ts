@@ -11,7 +11,7 @@ import { shortList } from "../../shared/plain-text.ts";
 import { releaseUnused } from "../execution/journal-lease.ts";
 import type { ClusterLock } from "../ports/cluster-lock.ts";
 import { mayBeCordoned } from "../state/node-attempt.ts";
-import { isFinished, type OperationRecord, openChangeOf, undoesNetwork } from "../state/operation-record.ts";
+import { awaitsPreviousNetwork, isFinished, type OperationRecord, openChangeOf } from "../state/operation-record.ts";
 import { transitionStatus } from "../state/operation-status.ts";
 
 /**
@@ -44,7 +44,7 @@ export function describeDiscardedOperation(
   // A node's entry only describes the current round, which is the first of `rounds`.
   const hasLaterRounds = rounds.length > 1;
   const unfinished = nodes.filter((node) => !isFinished(node) || hasLaterRounds).map(({ name }) => name);
-  const undoing = nodes.filter(undoesNetwork).map(({ name }) => name);
+  const undoing = nodes.filter(awaitsPreviousNetwork).map(({ name }) => name);
   const cordoned = nodes.filter(mayBeCordoned).map(({ name }) => name);
   const inTryMode = nodes.filter((node) => (openChangeOf(node)?.revertsAt ?? 0) > now).map(({ name }) => name);
 

@@ -83,6 +83,8 @@ export const phaseSchema = z.discriminatedUnion("kind", [
     failure: z.string(),
     /** The node also gets its settings from `previousNetworks` back. */
     withNetwork: z.optional(z.boolean()),
+    /** The node has saved those settings. It may still fail its verification, or need a reboot. */
+    hasSavedNetwork: z.optional(z.boolean()),
     ...openChangeSchema.shape,
   }),
 ]);

@@ -66,6 +66,8 @@ export type NodeEvent =
   // The node's change has failed on another node, and this operation can't revert it here.
   | { readonly kind: "fail-elsewhere" }
   | Revert
+  // The node that is being reverted has saved the config to restore.
+  | { readonly kind: "revert-saved" }
   // The verified change can't be reverted after all.
   | { readonly kind: "keep" }
   // The change was reverted, and there is no evidence that it broke this node.
@@ -138,6 +140,7 @@ const validPhasesByEvent: Readonly<Record<NodeEvent["kind"], readonly NodePhase[
   interrupt: "any",
   "fail-elsewhere": "any",
   revert: "any",
+  "revert-saved": ["reverting"],
   keep: "any",
   // Talos can end try mode before we have begun a revert.
   restored: ["reverting", "changing"],
@@ -219,6 +222,8 @@ export function transition(entry: NodeRecord, event: NodeEvent): NodeRecord {
       return { ...entry, fault: "keeps-bad-change" };
     case "revert":
       return revert(entry, event);
+    case "revert-saved":
+      return revertSaved(entry);
     case "keep":
       return { ...entry, revertible: undefined, phase: isUndoing(entry) ? { work, kind: "done" } : entry.phase };
     case "restored":
@@ -349,6 +354,12 @@ function revert(entry: NodeRecord, event: Revert): NodeRecord {
   // The time of that reboot is unknown. With 0, its boot timeout has long expired.
   const attempt = hasEarlierReboot ? withStep(entry.attempt, "reboot", 0) : entry.attempt;
   return { ...entry, phase, attempt, revertible: undefined };
+}
+
+function revertSaved(entry: NodeRecord): NodeRecord {
+  const { phase } = entry;
+  if (phase.kind !== "reverting" || !phase.withNetwork) return entry;
+  return { ...entry, phase: { ...phase, hasSavedNetwork: true } };
 }
 
 /**

@@ -67,6 +67,11 @@ export function undoesNetwork(record: NodeRecord | undefined): boolean {
   return record?.phase.kind === "reverting" && record.phase.withNetwork === true;
 }
 
+/** Checks whether the node may still have the network change that its revert is to remove. */
+export function awaitsPreviousNetwork({ phase }: NodeRecord): boolean {
+  return phase.kind === "reverting" && phase.withNetwork === true && !phase.hasSavedNetwork;
+}
+
 /** Checks whether a node has rebooted since its verification. False during a change, or if a boot ID is unknown. */
 export function isUnplannedBoot(record: NodeRecord, boot: string | undefined): boolean {
   const expected = openChangeOf(record) ? undefined : record.verified?.boot;

@@ -1,10 +1,10 @@
+import { findCommand, flagsOf } from "../../../chatops/command-table.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import { factsIn } from "../../../health/observe-cluster.ts";
 import { requireConsent } from "../../../health/require-consent.ts";
 import { shortList } from "../../../shared/plain-text.ts";
-import { isOwnConfig } from "../../rules/own-config.ts";
 import { isRevertOf } from "../../rules/rollout-scope.ts";
-import { baselineOf, type NodeRecord, type OperationRecord, undoesNetwork } from "../../state/operation-record.ts";
+import { awaitsPreviousNetwork, type OperationRecord } from "../../state/operation-record.ts";
 import type { PlannedTask } from "../../state/planned-task.ts";
 import { changingTasks, type ExecutablePlan } from "../planning/executable-plan.ts";
 
@@ -43,30 +43,20 @@ export function gateInterruptedUndo(
   plan: ExecutablePlan,
   unfinished: OperationRecord | undefined,
 ): readonly GateFinding[] {
-  const undoing = unfinished?.status.kind === "discarded" ? [] : (unfinished?.nodes.filter(undoesNetwork) ?? []);
-  if (undoing.length === 0) return [];
+  const tasks = changingTasks(plan);
+  if (unfinished === undefined || unfinished.status.kind === "discarded" || tasks.length === 0) return [];
 
-  // The rollback may have failed after its write, and a revert in Git replaces the settings itself.
-  const replaced = new Set(
-    changingTasks(plan).flatMap(({ networkChange, intent }) => (networkChange ? intent.node.name : [])),
-  );
-  const keepsChange = (entry: NodeRecord) => {
-    const live = plan.prepared.configs.find(({ name }) => name === entry.name)?.live;
-    if (live === undefined || replaced.has(entry.name)) return false;
-    return !isOwnConfig(live.persistentConfig ?? live.config, [], baselineOf(entry)?.config);
-  };
-  const names = undoing.filter(keepsChange).map(({ name }) => name);
+  // A revert in Git replaces the settings itself.
+  const replaced = new Set(tasks.flatMap(({ networkChange, intent }) => (networkChange ? intent.node.name : [])));
+  const names = unfinished.nodes.filter(awaitsPreviousNetwork).flatMap(({ name }) => (replaced.has(name) ? [] : name));
   if (names.length === 0) return [];
 
   const message = `The unfinished operation hasn't rolled back its network change on ${shortList(names, 8)}`;
   const evidence = ["a node went offline after that change, and these nodes can follow"];
-  return [
-    requireConsent(
-      "network",
-      { code: "dangerous_change", message, evidence, hint: finishUndoHint },
-      plan.intent.consents,
-    ),
-  ];
+  const finding = { code: "dangerous_change", message, evidence, hint: finishUndoHint } as const;
+  const spec = findCommand(plan.prepared.command.name);
+  const takesConsents = spec !== undefined && flagsOf(spec).some(({ name }) => name === "allow");
+  return [takesConsents ? requireConsent("network", finding, plan.intent.consents) : { ...finding, severity: "error" }];
 }
 
 /** Names the nodes with a network change that isn't tried. */

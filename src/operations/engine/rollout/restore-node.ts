@@ -94,7 +94,7 @@ async function restore({ task, cause, failure }: Restoration, execution: Executi
 
   const isAlreadyActive = Buffer.compare(config, live.config) === 0 && !facts.stagedConfig;
   execution.journal.note(node.name, { kind: "revert", cause, failure, before: baseline });
-  if (isAlreadyActive && cause === "other-node") return;
+  if (isAlreadyActive && cause === "other-node") return execution.journal.note(node.name, { kind: "revert-saved" });
 
   // Send the previous config before the drain, so that an interruption can no longer lose the config.
   await context.write({ step: "revert", config: isAlreadyActive ? undefined : config }, async (detail) => {
@@ -107,6 +107,7 @@ async function restore({ task, cause, failure }: Restoration, execution: Executi
     const mode = strategy === "apply" ? "no-reboot" : "staged";
     if (!isAlreadyActive) await ports.nodeControl.apply(node, { config, mode }, { signal });
   });
+  execution.journal.note(node.name, { kind: "revert-saved" });
 
   if (needsTalosRollback) await rollbackNode(node, facts).run({ ...context, before: baseline }, "pending");
   if (strategy === "reboot") await drainAndReboot(context, task.rebootMode ?? context.limits.rebootMode);
