@@ -13,6 +13,8 @@ export type InvariantRule =
   | "left-cordoned"
   /** A machine lost its system, its configuration and its data. */
   | "machine-wiped"
+  /** META was written between the start of an installer and the reboot, which erases the installer's fallback. */
+  | "meta-after-install"
   /** etcd lost its quorum. This doesn't apply to a single member. */
   | "quorum-lost"
   /** More workers or zones were down than the settings allow, or a control plane node went down beside a worker. */
@@ -103,9 +105,12 @@ export function watchInvariants(view: ClusterView, now: () => Date): Invariants 
     noteAll(invariants, describe());
     check();
   });
-  view.writes.onWrite(({ node, method, detail }) =>
-    invariants.note(`${node} received ${method} ${formatDetail(detail)}`),
-  );
+  view.writes.onWrite(({ node, method, detail }) => {
+    invariants.note(`${node} received ${method} ${formatDetail(detail)}`);
+    const hasRunInstaller = () => view.machines.some((machine) => machine.name === node && machine.hasRunInstaller);
+    if (["MetaWrite", "MetaDelete"].includes(method) && hasRunInstaller())
+      invariants.violate("meta-after-install", `${node} received ${method} after its installer had started`);
+  });
   return invariants;
 }
 

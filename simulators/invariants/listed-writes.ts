@@ -43,15 +43,15 @@ const installs = ["ImagePull", "ImageService.Pull", "LifecycleService.Upgrade", 
 const drains = ["Cordon", "Evict", "DeletePod", "EtcdForfeitLeadership"];
 
 const methodsByCommand: Readonly<Record<string, readonly string[]>> = {
-  apply: [...drains, "ApplyConfiguration", "MetaWrite", "Reboot"],
+  apply: [...drains, "ApplyConfiguration", "Reboot"],
   etcd: ["EtcdDefragment"],
   join: ["ApplyConfiguration"],
-  reboot: [...drains, "MetaWrite", "Reboot"],
+  reboot: [...drains, "Reboot"],
   replace: ["ApplyConfiguration", "DeleteNode", "EtcdRemoveMemberByID"],
   reset: [...drains, "EtcdRemoveMemberByID", "Reset"],
   "reset-cluster": ["Reset"],
   restore: ["ApplyConfiguration", "Bootstrap", "EtcdRecover", "Reset"],
-  rollback: [...drains, "MetaWrite", "Rollback"],
+  rollback: [...drains, "Rollback"],
   shutdown: [...drains, "Shutdown"],
   sync: [...drains, ...installs, "ApplyConfiguration", "Reboot"],
   upgrade: [...drains, ...installs, "Reboot"],

@@ -49,6 +49,8 @@ export interface NodeOptions {
   readonly secureBoot?: boolean;
   /** Only affects the kernel's command line. Default: the node boots a UKI with systemd-boot. */
   readonly bootsWithGrub?: boolean;
+  /** Default: SELinux is permissive. */
+  readonly enforcesSelinux?: boolean;
   /** The system disk. Default: an empty one that the config selects. */
   readonly disk?: Partial<Omit<BlockDevice, "device">>;
   /** Disks in addition to the system disk, `/dev/nvme0n1`. */
@@ -286,6 +288,7 @@ function describe(node: PlacedNode, { factory }: ClusterOptions): MachineDescrip
     extensions: node.extensions ?? [],
     secureBoot: node.secureBoot ?? false,
     bootsWithGrub: node.bootsWithGrub,
+    enforcesSelinux: node.enforcesSelinux,
     disk: { ...readDiskSelector(toBytes(config)), ...node.disk },
     userDisks: node.userDisks ?? [],
     factory: factory ?? "https://factory.talos.dev",

@@ -1,4 +1,5 @@
 /** Boots a machine: initializes, installs if needed, and starts the services. */
+import { atLeast } from "../../../src/talos/images/talos-version.ts";
 import { imageKey, metaTags } from "../state/disk.ts";
 import type { Machine } from "../state/machine.ts";
 import { earlyServices, lateServices, runningService } from "../state/services.ts";
@@ -7,6 +8,8 @@ import { isAtLeast } from "../version-profile.ts";
 import { installPhases } from "./install-phases.ts";
 import type { Phase } from "./sequencer.ts";
 import { brief, phase } from "./stop-phases.ts";
+
+const fallbackTags = [metaTags.upgradeFallback, metaTags.upgradeBootId];
 
 /** Stops the kernel immediately and starts the next one after a delay. */
 export function restart(machine: Machine, by: Machine["bootedBy"]): void {
@@ -22,9 +25,14 @@ export function restart(machine: Machine, by: Machine["bootedBy"]): void {
  * yet.
  */
 export function fail(machine: Machine): void {
-  // An empty tag names no fallback.
-  if (machine.disk.meta.get(metaTags.upgradeFallback)) machine.disk.revert();
-  machine.disk.setMeta(metaTags.upgradeFallback, undefined);
+  const { disk, version, bootId } = machine;
+  // A failure of the boot that ran the installer isn't the upgrade's. See Talos v1.14.9, internal/app/machined/revert.go.
+  const keepsUpgrade = atLeast(version, "v1.14.8") && disk.meta.get(metaTags.upgradeBootId) === bootId;
+  if (!keepsUpgrade) {
+    // An empty tag names no fallback.
+    if (disk.meta.get(metaTags.upgradeFallback)) disk.revert();
+    for (const tag of fallbackTags) disk.setMeta(tag, undefined);
+  }
   machine.enter("rebooting");
   machine.later(machine.timing.fatalMs, () => restart(machine, "firmware"));
 }
@@ -238,7 +246,7 @@ function becomeReady(machine: Machine): void {
   const confirm = () => {
     if (machine.stage !== "running" || !machine.ready) return;
     machine.boots.set(imageKey(machine.booted), "worked");
-    if (machine.meta.has(metaTags.upgradeFallback)) machine.writeMeta(metaTags.upgradeFallback, undefined);
+    for (const tag of fallbackTags) if (machine.meta.has(tag)) machine.writeMeta(tag, undefined);
     stop();
   };
   // Once per boot: after Talos says "ready", it no longer rolls back. That can be before its API server runs.

@@ -1,5 +1,6 @@
 /** The installer container: checks the host's version and writes the other boot entry. */
-import { type ImageContents, metaTags } from "../state/disk.ts";
+import { atLeast } from "../../../src/talos/images/talos-version.ts";
+import { type BootEntry, type ImageContents, metaTags } from "../state/disk.ts";
 import { chooseKernelArguments } from "../state/kernel-arguments.ts";
 import type { Machine } from "../state/machine.ts";
 import { whyUndecodable } from "../state/validate-config.ts";
@@ -14,7 +15,8 @@ export interface InstallerRun {
 /** Takes effect immediately. The caller simulates the duration. */
 export function runInstaller(machine: Machine, contents: ImageContents, options: { upgrade: boolean }): InstallerRun {
   const run = planInstaller(machine, contents);
-  if (run.exitCode === 0) writeEntry(machine, contents, options);
+  machine.hasRunInstaller = true;
+  finishInstaller(machine, contents, run, options);
   return run;
 }
 
@@ -57,11 +59,18 @@ function describeWrites({ disk }: Machine, { version }: ImageContents): readonly
   ];
 }
 
-export function writeEntry(
+/**
+ * Writes what an installer leaves on the disk. It selects the new entry first, and sets the fallback last.
+ * See Talos v1.15.0, cmd/installer/pkg/install/install.go.
+ */
+export function finishInstaller(
   machine: Machine,
   contents: ImageContents,
+  { exitCode }: InstallerRun,
   { upgrade, isLifecycleService }: { upgrade: boolean; isLifecycleService?: boolean },
 ): void {
+  if (exitCode !== 0 && !machine.faults.get("installer-exit")?.selectsEntry) return;
+
   const { disk, bootsWithGrub, activeConfig, booted } = machine;
   const kernelArguments = chooseKernelArguments({
     bootsWithGrub,
@@ -70,11 +79,27 @@ export function writeEntry(
     running: booted.kernelArguments,
     isLifecycleService,
   });
-  // The installer keeps the default entry. After an earlier install in this boot, that isn't the running one.
-  const kept = upgrade ? disk.nextEntry : undefined;
+  const kept = upgrade ? keptEntry(machine, contents) : undefined;
   disk.install({ ...contents, kernelArguments }, kept);
-  if (kept !== undefined) disk.setMeta(metaTags.upgradeFallback, kept.label);
+  if (kept !== undefined && exitCode === 0) {
+    disk.setMeta(metaTags.upgradeFallback, kept.label);
+    if (atLeast(contents.version, "v1.14.8")) disk.setMeta(metaTags.upgradeBootId, machine.bootId);
+  }
   machine.changed();
+}
+
+/**
+ * Returns the entry that an installer keeps. After an earlier install in this boot, the default isn't the running one.
+ *
+ * Newer installers look for the booted entry. With systemd-boot, they still take the default for it after kexec.
+ * See Talos v1.15.0, bootloader/sdboot/internal/bootentry/bootentry.go and bootloader/grub/boot_label.go.
+ */
+function keptEntry({ bootsWithGrub, bootedBy, booted, disk }: Machine, { version }: ImageContents) {
+  const findsBooted = bootsWithGrub
+    ? atLeast(version, "1.15") && (bootedBy === "firmware" || atLeast(booted.version, "1.15"))
+    : atLeast(version, "1.14") && bootedBy === "firmware";
+  const isBooted = ({ label }: BootEntry) => label === booted.label;
+  return (findsBooted ? disk.entries.find(isBooted) : undefined) ?? disk.nextEntry;
 }
 
 /** The installer allows two minor versions up or one down (pkg/machinery/compatibility). */

@@ -34,6 +34,9 @@ export const systemDescribers = {
     Array.from(meta, ([tag, value]) =>
       describeResource("MetaKeys.runtime.talos.dev", `0x${tag.toString(16).padStart(2, "0")}`, { value }),
     ),
+  // Talos also lists its services here. See Talos v1.15.0, internal/app/lifecycle/container.go.
+  "ServicePIDs.runtime.talos.dev": ({ installing }: Machine) =>
+    installing ? [describeResource("ServicePIDs.runtime.talos.dev", "installer", { pid: 4711 })] : [],
   // A service that isn't running has no resource, so each start creates a new one.
   "Services.v1alpha1.talos.dev": ({ services }: Machine) =>
     services
@@ -50,11 +53,11 @@ export const systemDescribers = {
   "Versions.runtime.talos.dev": ({ version }: Machine) => [
     describeResource("Versions.runtime.talos.dev", "version", { name: "Talos", version }),
   ],
-  "SecurityStates.talos.dev": ({ secureBoot, bootsWithGrub, profile }: Machine) => [
+  "SecurityStates.talos.dev": ({ secureBoot, bootsWithGrub, enforcesSelinux, profile }: Machine) => [
     describeResource("SecurityStates.talos.dev", "securitystate", {
       secureBoot,
       ...(secureBoot ? { ukiSigningKeyFingerprint: "2b5f", pcrSigningKeyFingerprint: "9a01" } : {}),
-      selinuxState: "permissive",
+      selinuxState: enforcesSelinux ? "enabled, enforcing" : "enabled, permissive",
       fipsState: "disabled",
       ...(bootsWithGrub ? {} : { bootedWithUKI: true }),
       ...(isAtLeast(profile, "1.13") ? { moduleSignatureEnforced: true } : {}),

@@ -251,7 +251,7 @@ export const filledTypes = {
       secureBoot: [1, "bool"],
       ukiSigningKeyFingerprint: [2, "string"],
       pcrSigningKeyFingerprint: [3, "string"],
-      selinuxState: [4, { enum: { disabled: 0, permissive: 1, enforcing: 2 } }],
+      selinuxState: [4, { enum: { disabled: 0, "enabled, permissive": 1, "enabled, enforcing": 2 } }],
       fipsState: [6, { enum: { disabled: 0, enabled: 1, strict: 2 } }],
       bootedWithUKI: [5, "bool"],
       moduleSignatureEnforced: [7, "bool"],
@@ -262,6 +262,12 @@ export const filledTypes = {
       PCRSigningKeyFingerprint: "{.pcrSigningKeyFingerprint}",
       SELinuxState: "{.selinuxState}",
     },
+  },
+  "ServicePIDs.runtime.talos.dev": {
+    namespace: "runtime",
+    owner: "",
+    shape: { pid: [1, "int"] },
+    columns: { PID: "{.pid}" },
   },
   "Services.v1alpha1.talos.dev": {
     namespace: "runtime",

@@ -5,10 +5,11 @@ import type {
   LifecycleServiceInstallRequest,
   LifecycleServiceUpgradeRequest,
 } from "../../../src/adapters/talos/proto/machine/lifecycle_pb.ts";
-import { planInstaller, writeEntry } from "../lifecycle/installer.ts";
+import { finishInstaller, planInstaller } from "../lifecycle/installer.ts";
 import { pause } from "../lifecycle/pause.ts";
 import type { ImageContents } from "../state/disk.ts";
 import type { Machine } from "../state/machine.ts";
+import { isAtLeast } from "../version-profile.ts";
 import { toInstance } from "./containerd-instance.ts";
 import { recordWrite } from "./record-write.ts";
 
@@ -18,33 +19,31 @@ export function createLifecycleService(machine: Machine): ServiceImpl<typeof Lif
   return {
     install: async function* (request, context) {
       recordWrite(machine, "LifecycleService.Install", { image: request.source?.imageName ?? "" });
-      yield* alone(machine, () => {
-        refuseInstall(machine, request);
-        return runInContainer(machine, request, context, { upgrade: false });
-      });
+      requireIdle(machine);
+      refuseInstall(machine, request);
+      yield* runInContainer(machine, request, context, { upgrade: false });
     },
     upgrade: async function* (request, context) {
       recordWrite(machine, "LifecycleService.Upgrade", { image: request.source?.imageName ?? "" });
-      yield* alone(machine, () => {
-        if (!machine.disk.installed) throw new ConnectError("machine is not installed", Code.FailedPrecondition);
-        requireImage(request);
-        return runInContainer(machine, request, context, { upgrade: true });
-      });
+      requireIdle(machine);
+      if (!machine.disk.installed) throw new ConnectError("machine is not installed", Code.FailedPrecondition);
+      requireImage(request);
+      requireAllowedInstance(machine, request);
+      yield* runInContainer(machine, request, context, { upgrade: true });
     },
   };
 }
 
-/** Refuses a concurrent call before validating it. */
-async function* alone<Item>(machine: Machine, run: () => AsyncGenerator<Item>): AsyncGenerator<Item> {
-  if (machine.installing) {
+function requireIdle({ installing }: Machine): void {
+  if (installing)
     throw new ConnectError("another installation/upgrade is already in progress", Code.FailedPrecondition);
-  }
-  machine.installing = true;
-  try {
-    yield* run();
-  } finally {
-    machine.installing = false;
-  }
+}
+
+/** See `ValidateUpgradeContainerd` in Talos v1.15.0, internal/app/lifecycle/lifecycle.go. */
+function requireAllowedInstance({ enforcesSelinux, profile }: Machine, { containerd }: Request): void {
+  if (!enforcesSelinux || !isAtLeast(profile, "1.15") || toInstance(containerd) === "inmem") return;
+  const message = "upgrade using the CRI containerd instance is not supported when SELinux is in enforcing mode";
+  throw new ConnectError(message, Code.FailedPrecondition);
 }
 
 function refuseInstall(machine: Machine, request: LifecycleServiceInstallRequest): void {
@@ -62,7 +61,10 @@ function requireImage({ source }: Request): void {
     throw new ConnectError("installer image name is required", Code.InvalidArgument);
 }
 
-/** Streams the output, then the exit code. A disconnect kills the container before it writes the boot entry. */
+/**
+ * Streams the output, then the exit code. The installer keeps running after a disconnect.
+ * See Talos v1.15.0, internal/app/lifecycle/container.go.
+ */
 async function* runInContainer(
   machine: Machine,
   request: Request,
@@ -70,7 +72,19 @@ async function* runInContainer(
   options: { readonly upgrade: boolean },
 ) {
   const contents = installerIn(machine, request, options);
-  const { lines, exitCode } = planInstaller(machine, contents);
+  const run = planInstaller(machine, contents);
+  const { lines, exitCode } = run;
+  const ended = Promise.withResolvers<void>();
+  machine.installing = true;
+  machine.hasRunInstaller = true;
+  machine.later(machine.timing.installMs, () => {
+    machine.installing = false;
+    finishInstaller(machine, contents, run, { ...options, isLifecycleService: true });
+    machine.changed();
+    ended.resolve();
+  });
+  machine.changed();
+
   // A message has whatever was printed since the last one, so it can hold several lines.
   const messages = [lines.slice(0, 2), ...lines.slice(2).map((line) => [line])];
   const interruption = machine.faults.get("installer-interrupted")?.messages ?? messages.length;
@@ -78,11 +92,11 @@ async function* runInContainer(
     const time = machine.clock.now().toISOString().slice(0, 19).replaceAll("-", "/").replace("T", " ");
     const value = message.map((line) => `${time} ${line}\n`).join("");
     yield { progress: { response: { case: "message" as const, value } } };
-    await pause(machine, machine.timing.installMs / messages.length, signal);
+    if (machine.installing) await pause(machine, machine.timing.installMs / messages.length, signal);
   }
   if (machine.faults.has("installer-interrupted"))
     throw new ConnectError("error reading from server: EOF", Code.Unavailable);
-  if (exitCode === 0) writeEntry(machine, contents, { ...options, isLifecycleService: true });
+  await ended.promise;
   yield { progress: { response: { case: "exitCode" as const, value: exitCode } } };
 }
 

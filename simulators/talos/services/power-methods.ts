@@ -6,7 +6,9 @@ import {
   type MachineService,
   RebootRequest_Mode as RebootMode,
 } from "../../../src/adapters/talos/proto/machine/machine_pb.ts";
+import { atLeast } from "../../../src/talos/images/talos-version.ts";
 import { type RebootMode as Mode, reboot, shutdown } from "../lifecycle/power.ts";
+import { metaTags } from "../state/disk.ts";
 import type { Machine } from "../state/machine.ts";
 import { isAtLeast } from "../version-profile.ts";
 import { recordWrite } from "./record-write.ts";
@@ -39,6 +41,7 @@ export function createPowerMethods(machine: Machine): PowerMethods {
     },
     metaWrite: ({ key, value }) => {
       refuseInContainer(machine);
+      requireWriteable(machine, key);
       recordWrite(machine, "MetaWrite", { key });
       machine.writeMeta(key, Buffer.from(value).toString());
       machine.changed();
@@ -46,6 +49,7 @@ export function createPowerMethods(machine: Machine): PowerMethods {
     },
     metaDelete: ({ key }) => {
       refuseInContainer(machine);
+      requireWriteable(machine, key);
       if (!machine.meta.has(key)) throw new ConnectError("meta key not found", Code.NotFound);
       recordWrite(machine, "MetaDelete", { key });
       machine.writeMeta(key, undefined);
@@ -61,6 +65,16 @@ export function createPowerMethods(machine: Machine): PowerMethods {
       return { messages: [{}] };
     },
   };
+}
+
+/** The first releases of Talos 1.12 and 1.13 that protect Talos' own META keys. From 1.14 on, all do. */
+const protectsMetaSince: Readonly<Record<string, string>> = { "1.12": "v1.12.12", "1.13": "v1.13.10" };
+
+/** See `IsAPIWriteable` in Talos v1.15.0, pkg/machinery/meta/constants.go. */
+function requireWriteable({ version, profile }: Machine, key: number): void {
+  const isProtected = key === 0 || Object.values<number>(metaTags).includes(key);
+  if (isProtected && atLeast(version, protectsMetaSince[profile.minor] ?? "1.14"))
+    throw new ConnectError("meta key is not writeable via the API", Code.PermissionDenied);
 }
 
 /** Versions without FORCE treat it as the default mode. */

@@ -23,7 +23,14 @@ export function imageKey({ version, schematic }: ImageContents): string {
 }
 
 /** Numbers of META tags. */
-export const metaTags = { upgradeFallback: 6, stagedImage: 7, stagedOptions: 8, stateEncryption: 9 } as const;
+export const metaTags = {
+  upgradeFallback: 6,
+  stagedImage: 7,
+  stagedOptions: 8,
+  stateEncryption: 9,
+  diskImageBootloader: 17,
+  upgradeBootId: 18,
+} as const;
 
 export class Disk {
   /** At most two: the default and the alternative. */

@@ -48,6 +48,7 @@ export interface MachineDescription {
   readonly extensions: readonly MachineExtension[];
   readonly secureBoot: boolean;
   readonly bootsWithGrub?: boolean;
+  readonly enforcesSelinux?: boolean;
   readonly factory: string;
   readonly disk?: Partial<BlockDevice>;
   /** Disks in addition to the system disk. */

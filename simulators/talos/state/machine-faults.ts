@@ -10,8 +10,9 @@ export type MachineFault =
   | { readonly kind: "never-returns" }
   /** Every boot takes that much longer, in simulated time. */
   | { readonly kind: "slow-boot"; readonly extraMs: number }
-  | { readonly kind: "installer-exit"; readonly code: number }
-  /** An install or upgrade stream is interrupted after this many messages, which kills the installer. */
+  /** With `selectsEntry`, the installer fails after it has selected the new boot entry, and before it sets the fallback. */
+  | { readonly kind: "installer-exit"; readonly code: number; readonly selectsEntry?: boolean }
+  /** An install or upgrade stream is interrupted after this many messages. The installer keeps running. */
   | { readonly kind: "installer-interrupted"; readonly messages: number }
   | { readonly kind: "pull-fails" }
   /** Unlike `pull-fails`, this is a definite answer from the registry. */

@@ -119,6 +119,7 @@ export class Machine {
   readonly uuid: string;
   readonly secureBoot: boolean;
   readonly bootsWithGrub: boolean;
+  readonly enforcesSelinux: boolean;
   readonly factory: string;
   readonly clock: Clock;
   readonly timing: Timing;
@@ -175,6 +176,8 @@ export class Machine {
   rebootPending = false;
   /** LifecycleService runs an installer. */
   installing = false;
+  /** An installer has started in this boot, so machined's copy of META may be older than the disk's. */
+  hasRunInstaller = false;
   /** Whether etcd should run. Set during boot and cleared when the service is stopped. */
   etcdEnabled: boolean;
   /** The etcd cluster that its data belongs to. */
@@ -205,6 +208,7 @@ export class Machine {
     this.address = description.address;
     this.secureBoot = description.secureBoot;
     this.bootsWithGrub = description.bootsWithGrub ?? false;
+    this.enforcesSelinux = description.enforcesSelinux ?? false;
     this.factory = description.factory;
     this.uuid = uuidOf(description.name);
     this.clock = clock;
@@ -513,6 +517,7 @@ export class Machine {
     this.power = "on";
     this.booted = entry;
     this.meta = this.disk.meta;
+    this.hasRunInstaller = false;
     this.bootId = randomUUID();
     this.bootTime = this.clock.now();
     this.rebootPending = false;

@@ -69,7 +69,8 @@ describe("LifecycleService.Upgrade", () => {
   });
 
   test("sets a fallback that machined doesn't see, and erases with its next META write", async () => {
-    const cluster = await startFreeCluster({ nodes: worker("v1.13.8"), images, violations: ["boot-entry-lost"] });
+    const violations = ["meta-after-install", "boot-entry-lost"] as const;
+    const cluster = await startFreeCluster({ nodes: worker("v1.13.8"), images, violations });
     const { machine } = cluster.node("talos-w01");
     const api = openTalosApi(cluster);
     await runInstaller(api, await pullImage(api, installerImage("v1.13.9")));
@@ -77,7 +78,23 @@ describe("LifecycleService.Upgrade", () => {
 
     await api.machine.metaWrite({ key: 12, value: Buffer.from("note") });
 
-    expect(cluster.invariants.violations).toMatchObject([{ rule: "boot-entry-lost" }]);
+    expect(cluster.invariants.violations.map(({ rule }) => rule)).toEqual(violations);
+  });
+
+  test.each([
+    { bootedBy: "firmware", kept: "Talos-v1.14.8.efi", violations: [] },
+    { bootedBy: "kexec", kept: "Talos-v1.14.9.efi", violations: ["boot-entry-lost"] },
+  ] as const)("of Talos 1.14 keeps $kept if it runs twice after $bootedBy", async ({ bootedBy, kept, violations }) => {
+    const cluster = await startFreeCluster({ nodes: worker("v1.14.8"), images, violations });
+    const { machine } = cluster.node("talos-w01");
+    machine.bootedBy = bootedBy;
+    const api = openTalosApi(cluster);
+    const pinned = await pullImage(api, installerImage("v1.14.9"));
+
+    await runInstaller(api, pinned);
+    await runInstaller(api, pinned);
+
+    expect(machine.disk.entries.map(({ label }) => label)).toEqual([kept, "Talos-v1.14.9~1.efi"]);
   });
 
   test("gives the installer the active config, not the staged one", async () => {
@@ -118,8 +135,8 @@ describe("LifecycleService.Upgrade", () => {
     expect(cluster.node("talos-w01").machine.disk.meta.has(6)).toBe(false);
   });
 
-  test("is refused while another runs, and aborted when its caller disconnects", async () => {
-    const cluster = await startFreeCluster({ nodes: worker("v1.13.8"), timing: { installMs: 3_600_000 } });
+  test("is refused while another runs, and finishes after its caller disconnects", async () => {
+    const cluster = await startFreeCluster({ nodes: worker("v1.13.8"), timing: { installMs: 1_000_000 } });
     const node = cluster.node("talos-w01");
     const api = openTalosApi(cluster);
     await pullImage(api, installerImage("v1.13.9"));
@@ -131,13 +148,17 @@ describe("LifecycleService.Upgrade", () => {
     other.close();
     expect(await running).toBe("given up");
     await expect.poll(() => node.machine.installing).toBe(false);
-    expect(node.machine.disk.entries).toHaveLength(1);
+    expect(node.machine.disk.entries).toHaveLength(2);
   });
 
   test.each([
-    { fault: { kind: "installer-exit", code: 7 } as const, outcome: { exitCode: 7 } },
-    { fault: { kind: "installer-interrupted", messages: 2 } as const, outcome: [Code.Unavailable, expect.any(String)] },
-  ])("with the fault $fault.kind leaves the disk unchanged", async ({ fault, outcome }) => {
+    { fault: { kind: "installer-exit", code: 7 } as const, outcome: { exitCode: 7 }, entries: 1 },
+    {
+      fault: { kind: "installer-interrupted", messages: 2 } as const,
+      outcome: [Code.Unavailable, expect.any(String)],
+      entries: 2,
+    },
+  ])("with the fault $fault.kind leaves $entries boot entries", async ({ fault, outcome, entries }) => {
     const cluster = await startFreeCluster({ nodes: worker("v1.13.8") });
     const node = cluster.node("talos-w01");
     await node.setFault(fault);
@@ -148,8 +169,19 @@ describe("LifecycleService.Upgrade", () => {
       rawMessage,
     ]);
     expect(result).toMatchObject(outcome);
-    expect(node.machine.disk.entries).toHaveLength(1);
+    await node.until(({ installing }) => !installing);
+    expect(node.machine.disk.entries).toHaveLength(entries);
   });
+});
+
+test.each([
+  ...["v1.12.11", "v1.13.9"].map((version) => ({ version, code: undefined })),
+  ...["v1.12.12", "v1.13.10", "v1.14.0", "v1.15.0"].map((version) => ({ version, code: Code.PermissionDenied })),
+])("a write to the fallback's META key on $version fails with $code", async ({ version, code }) => {
+  const { machine } = openTalosApi(await startFreeCluster({ nodes: worker(version) }));
+
+  expect((await failureOf(machine.metaWrite({ key: 6, value: Buffer.from("A") })))?.[0]).toBe(code);
+  expect(await failureOf(machine.metaWrite({ key: 14, value: Buffer.from("A") }))).toBeUndefined();
 });
 
 describe("a boot into a new system", () => {
