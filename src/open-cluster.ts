@@ -25,6 +25,7 @@ import type { ClusterSigner } from "./operations/ports/cluster-signer.ts";
 import type { PowerRoute } from "./operations/ports/node-control.ts";
 import type { Notifier } from "./operations/ports/notifier.ts";
 import type { SnapshotChecks, SnapshotSource, SnapshotStore } from "./operations/ports/snapshot-store.ts";
+import { trackInstallResults } from "./operations/state/install-results.ts";
 import type { PlanAccess } from "./plan/plan-changes.ts";
 import type { HistoryAccess } from "./report/inspect/read-history.ts";
 import { callWithin } from "./shared/call-within.ts";
@@ -71,7 +72,7 @@ export async function openCluster(
   const unidentified = identified.find((node) => "error" in node);
   if (unidentified && !nodes.some(({ role }) => role === "controlplane")) throw unidentified.error;
 
-  const { talos, kubernetes, close } = await connect(cluster, nodes, options);
+  const { talos, kubernetes, saveInstallResult, close } = await connect(cluster, nodes, options);
   const snapshots = lazySnapshots(cluster, { ...options, signer: talos.signer });
   const openHelmfile = async () =>
     (await import("./adapters/helmfile/create-helmfile.ts")).createHelmfile(options.environment);
@@ -95,7 +96,14 @@ export async function openCluster(
       storedSnapshots: snapshots,
       close,
     },
-    write: { nodes: talos.control, kubernetes: kubernetes.control, openHelmfile, lock: kubernetes.lock, snapshots },
+    write: {
+      nodes: talos.control,
+      kubernetes: kubernetes.control,
+      openHelmfile,
+      lock: kubernetes.lock,
+      snapshots,
+      saveInstallResult,
+    },
     audit: kubernetes.audit,
     notifier: await openNotifier(cluster, { environment: options.environment, reachService: kubernetes.reachService }),
     close,
@@ -326,7 +334,11 @@ async function connect(
     kubernetes.close();
     talos.close();
   };
-  return { talos, kubernetes, close };
+  const { saveInstallResult, ...readers } = trackInstallResults(talos, {
+    readMerges: (abortable) => withDiffLimit((limited) => kubernetes.lock.readMerges(limited), abortable),
+    saveMerges: kubernetes.lock.saveMerges,
+  });
+  return { talos: { ...talos, ...readers }, kubernetes, saveInstallResult, close };
 }
 
 async function readKubeconfig(talos: TalosConnection, nodes: readonly Node[], { onSecret, signal }: ClusterOptions) {

@@ -258,7 +258,8 @@ export const maintenanceCommands: Pick<CommandTable, OperationCommand["name"]> =
     args: [node],
     flags: [...drainFlags, exclude, dryRun, acceptDowntime, allow, withoutLock],
     summary: "roll a node back to its previous Talos version",
-    description: "Drains the node, switches to the other boot entry, reboots and waits for it.",
+    description:
+      "Drains the node, switches to the other boot entry, reboots and waits for it. A rollback has no fallback, so it requires `--allow lose-fallback` unless that entry is known to have booted.",
     examples: [{ line: "rollback talos-m02", does: "undo the last upgrade" }],
   },
   "etcd snapshot": {

@@ -9,6 +9,8 @@ export type TalosSystem = Stored<typeof systemSchema>;
 export interface InstallRecord extends Stored<typeof installSchema> {
   /** This record is a placeholder, because the stored record can't be read. */
   readonly isDamaged?: true;
+  /** The installer's result is `failed`. This isn't stored in META. */
+  readonly hasFailed?: boolean;
 }
 
 export interface BootFacts extends Pick<TalosSystem, "entry"> {
@@ -21,7 +23,9 @@ export interface BootFacts extends Pick<TalosSystem, "entry"> {
 /**
  * Returns the install that ran during the current boot and awaits a reboot. A second install would delete the running
  * system. An `at-once` install (before Talos 1.13) is never pending, because it includes the reboot.
- * See Talos v1.13.9, internal/app/machined/pkg/runtime/v1alpha1/bootloader/sdboot/sdboot.go.
+ *
+ * Installers since 1.14 try to keep the booted entry, but after kexec, they take the default entry for it.
+ * See Talos v1.15.0, internal/app/machined/pkg/runtime/v1alpha1/bootloader/sdboot/internal/bootentry/bootentry.go.
  */
 export function pendingInstall({ install, bootId }: BootFacts): InstallRecord | undefined {
   return install?.bootId === bootId && install?.state !== "at-once" ? install : undefined;
@@ -85,5 +89,6 @@ function changesReleaseOrSchematic({ version, schematicId, previous }: InstallRe
   return releaseOf(version) !== releaseOf(previous.version) || areKnownToDiffer(schematicId, previous.schematicId);
 }
 
-const areKnownToDiffer = (a: string | undefined, b: string | undefined) =>
+/** Checks that both values are known, and differ. */
+export const areKnownToDiffer = (a: string | undefined, b: string | undefined): boolean =>
   a !== undefined && b !== undefined && a !== b;

@@ -1,6 +1,6 @@
 /** The record of an install as it is stored in a node's META partition. */
 import * as z from "zod/mini";
-import { storedObject } from "../shared/stored-schema.ts";
+import { type Stored, storedObject } from "../shared/stored-schema.ts";
 
 /** The `version` of an install whose record was damaged. */
 export const unknownVersion = "an unknown Talos";
@@ -32,8 +32,19 @@ export const installSchema = storedObject({
   startedAt: z.number(),
   /**
    * - `started`: the result is unknown. Even a failed installer may have changed the default boot entry.
-   * - `installed`: the installer succeeded, so the next reboot starts the new system.
+   * - `installed`: the installer succeeded, so the next reboot starts the new system. Until that reboot, only an
+   *   `InstallResult` says so.
    * - `at-once`: the install and the reboot are a single step, as they are before Talos 1.13.
    */
   state: z.enum(["started", "installed", "at-once"]),
 });
+
+/** How an installer has ended, as it is stored in the cluster. */
+export const installResultSchema = storedObject({
+  /** The `startedAt` of the install record that this result belongs to. */
+  startedAt: z.number(),
+  /** `failed`: the installer gave up at a point where it may have selected the new boot entry, but set no fallback. */
+  state: z.enum(["installed", "failed"]),
+});
+
+export type InstallResult = Stored<typeof installResultSchema>;

@@ -1,6 +1,6 @@
 import { isCustomInstaller } from "../talos/images/image-reference.ts";
 import { releaseOf } from "../talos/images/talos-version.ts";
-import { type BootFacts, isInstallOf } from "./install-record.ts";
+import { areKnownToDiffer, type BootFacts, isInstallOf } from "./install-record.ts";
 
 /**
  * Checks whether a node runs the Talos version of an installer.
@@ -24,13 +24,13 @@ export function runsVersion(
   const isPlainRelease = target.version === release || `v${target.version}` === release;
   if (isPlainRelease) return true;
 
-  // A `started` install has an unknown result.
   const { install, bootId, version, entry } = node;
-  if (install === undefined || install.state === "started" || !isInstallOf(install, target)) return false;
+  if (install === undefined || install.bootId === bootId || !isInstallOf(install, target)) return false;
 
-  const awaitsReboot = install.bootId === bootId;
-  const bootedOldEntry = entry !== undefined && entry === install.previous.entry;
+  const { previous } = install;
+  if (entry !== undefined && entry === previous.entry) return false;
+  if (version !== previous.version) return true;
+
   // An unchanged `v1.13.9-2-gabc1234` reveals the old build. An unchanged `v1.13.9` doesn't, as both may report it.
-  const reportsOldBuild = version === install.previous.version && version !== release;
-  return !awaitsReboot && !bootedOldEntry && !reportsOldBuild;
+  return version === release && (install.state !== "started" || areKnownToDiffer(entry, previous.entry));
 }

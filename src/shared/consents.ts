@@ -29,7 +29,7 @@ export const consentReasons = {
   "no-hooks":
     "Your Jobs before and after the operation don't run. The cluster isn't prepared for the operation, and isn't cleaned up afterwards.",
   "lose-fallback":
-    "The install overwrites the node's last working Talos version. If the new version fails, you need console access to recover.",
+    "The node boots a Talos version that isn't known to work, without a working fallback. If that version fails, you need console access to recover.",
   "manifest-delete":
     "Kubernetes objects that are no longer in any bootstrap manifest are deleted, along with everything they contain.",
   "manifest-overwrite": "A bootstrap manifest overwrites fields set by another manager, such as Flux, Helm or kubectl.",

@@ -4,7 +4,7 @@ import { abortSchema, leaseAnnotationKeys, personSchema } from "../../src/adapte
 import { packedSchema, signatureSchema } from "../../src/adapters/kubernetes/lock/signed-journal.ts";
 import { signedSchema } from "../../src/adapters/kubernetes/lock/signed-state.ts";
 import { inactiveChangeSchema } from "../../src/diff/inactive-schema.ts";
-import { installSchema } from "../../src/diff/install-schema.ts";
+import { installResultSchema, installSchema } from "../../src/diff/install-schema.ts";
 import { cordonMarkSchema } from "../../src/health/cordon-mark-schema.ts";
 import { badChangeSchema } from "../../src/operations/state/bad-change-schema.ts";
 import { historyEntrySchema } from "../../src/operations/state/history-schema.ts";
@@ -28,6 +28,7 @@ const schemas = {
   abort: abortSchema,
   history: historyEntrySchema,
   install: installSchema,
+  installResult: installResultSchema,
   cordon: cordonMarkSchema,
 };
 

@@ -63,8 +63,8 @@ export const scenarios: readonly Scenario[] = [
     options: { nodes: [{ name: "m1", role: "controlplane" }] },
     isDone: isRebooted,
   },
-  { command: "rollback m1", isDone: runs("v1.13.7") },
-  { command: "rollback w1", isDone: runs("v1.13.7") },
+  { command: "rollback m1 --allow lose-fallback", isDone: runs("v1.13.7") },
+  { command: "rollback w1 --allow lose-fallback", isDone: runs("v1.13.7") },
   { command: `upgrade all --image ${nextImage}`, isDone: runs("v1.13.9") },
   {
     command: `upgrade all --image ${nextImage}`,

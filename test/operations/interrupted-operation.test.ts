@@ -22,7 +22,7 @@ const count = ({ world }: Scene, write: string) => world.log.filter((what) => wh
 
 describe("continueOperation()", () => {
   it.each([
-    ["rollback w1", "rollback w1"],
+    ["rollback w1 --allow lose-fallback", "rollback w1"],
     ["reset w1 --partitions EPHEMERAL", "reset w1"],
   ])("doesn't repeat %s when the first continue is killed too", async (command, write) => {
     const scene = await killedAfter(write, command);

@@ -100,9 +100,7 @@ describe("in a later round", () => {
       process: slowToInstall(world),
     });
 
-    expect(result?.progress.reason?.message).toContain(
-      "w2 has an unfinished install: its next reboot may start v1.13.9",
-    );
+    expect(result?.progress.reason?.message).toContain("w2 has a staged upgrade: its next reboot starts v1.13.9");
   });
 
   it("tries the old settings, which may not work with the new Talos", async () => {

@@ -70,7 +70,7 @@ describe("operate() upgrade", () => {
   });
 
   it.each([
-    { fault: "install-fails", code: "node_failed", cordon: "uncordoned", phase: "running" },
+    { fault: "install-fails", code: "operation_refused", cordon: "uncordoned", phase: "running" },
     { fault: "reboot-refused", code: "node_busy", cordon: "uncordoned", phase: "running" },
     { fault: "rolls-back", code: "node_rolled_back", cordon: "uncordoned", phase: "running" },
     { fault: "never-returns", code: "node_timeout", cordon: "cordoned", phase: "down" },
@@ -280,14 +280,14 @@ describe("operate() reboot, rollback, shutdown, reset, snapshot", () => {
 
   it("rolls back to the other boot entry", async () => {
     const scene = await operateScene();
-    expect(states(await scene.operate("rollback m2"))).toEqual(["m2 done"]);
+    expect(states(await scene.operate("rollback m2 --allow lose-fallback"))).toEqual(["m2 done"]);
     expect(scene.world.at("m2").runs.version).toBe("v1.13.7");
   });
 
   it("reports a missing boot entry, and uncordons the node", async () => {
     const scene = await operateScene();
     scene.world.at("m2").other = undefined;
-    expect((await scene.operate("rollback m2"))?.progress.reason?.code).toBe("operation_refused");
+    expect((await scene.operate("rollback m2 --allow lose-fallback"))?.progress.reason?.code).toBe("operation_refused");
     expect(scene.world.at("m2")).toMatchObject({ phase: "running", cordon: undefined });
   });
 

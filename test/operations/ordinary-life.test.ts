@@ -103,7 +103,7 @@ it.each([
   "upgrade workers",
   "upgrade-k8s --accept-downtime",
   "reboot w1",
-  "rollback w1",
+  "rollback w1 --allow lose-fallback",
   "shutdown w1 --confirm w1",
 ])("--allow failing-checks holds in every step of %s", async (line) => {
   const desired = {

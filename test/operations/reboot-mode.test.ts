@@ -35,7 +35,7 @@ describe("operate() with rebootMode: powercycle", () => {
   });
 
   it.each([
-    { line: "rollback w1", codes: ["powercycle_unsupported"] },
+    { line: "rollback w1 --allow lose-fallback", codes: ["powercycle_unsupported", "fallback_lost"] },
     { line: "reset w1", codes: ["powercycle_unsupported"] },
     { line: "upgrade w1 --version v1.12.7 --stage", codes: ["powercycle_unsupported"] },
     { line: "upgrade w1 --version v1.12.7", codes: [] },

@@ -10,6 +10,7 @@ import { parseCommand } from "../../src/chatops/parse-command.ts";
 import type { Cluster, Node } from "../../src/desired/cluster/cluster.ts";
 import { readSettings } from "../../src/desired/settings/read-settings.ts";
 import type { OperatePorts, OperationSpec } from "../../src/operations/operate.ts";
+import { trackInstallResults } from "../../src/operations/state/install-results.ts";
 import type { OperationProgress } from "../../src/operations/state/operation.ts";
 import { memoryFiles } from "./memory-files.ts";
 
@@ -62,10 +63,10 @@ export async function openOperator(
     { name: "main", snapshots: { directory: snapshots, recipients: [], beforeControlPlanes: true } },
     { root: snapshots, temporaryFolder: snapshots, environment: {}, signer: talos.signer },
   );
+  const { saveInstallResult, ...readers } = trackInstallResults(talos, kubernetes.lock);
   const ports: OperatePorts = {
     access: {
-      liveNodes: talos.liveNodes,
-      nodes: talos.nodes,
+      ...readers,
       machines: talos.machines,
       kubernetes: kubernetes.probe,
       lock: kubernetes.lock,
@@ -82,6 +83,7 @@ export async function openOperator(
       kubernetes: kubernetes.control,
       lock: kubernetes.lock,
       snapshots: store,
+      saveInstallResult,
     },
     holder: { name: identity, identity },
     runner: { inCluster: false },

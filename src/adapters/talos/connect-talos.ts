@@ -156,7 +156,6 @@ export async function connectTalos(options: TalosOptions): Promise<TalosConnecti
       reset: async (...args) => (await control()).reset(...args),
       recordInstall: async (...args) => (await control()).recordInstall(...args),
       removeInstallRecord: async (...args) => (await control()).removeInstallRecord(...args),
-      setFallback: async (...args) => (await control()).setFallback(...args),
       rollback: async (...args) => (await control()).rollback(...args),
       pullImage: async (...args) => (await control()).pullImage(...args),
       installImage: async (...args) => (await control()).installImage(...args),

@@ -85,19 +85,20 @@ function planInstallRecord({ node, reading }: OpenedCluster["nodes"][number], pl
   if (reading.facts.install === undefined) return {};
   requireKnownFormat("install record", reading.facts.newerInstallFormat, `on ${node.name}`);
 
-  // Keep the record while an upgrade is waiting for a reboot, because Talos doesn't report that state.
-  // A damaged record can't be read, so it is deleted anyway.
+  // Deleting the record would erase the fallback of an upgrade that is waiting for a reboot.
+  const manual = "Find its key with talosctl get meta, and remove it with talosctl meta delete.";
   const pending = pendingInstall(reading.facts);
-  if (pending && !pending.isDamaged) {
-    const manual = `${describePending(node.name, pending)}. After that reboot, run uninstall again.`;
-    return { kept: [{ title: `The install record on ${subject}`, manual }] };
+  if (pending) {
+    const advice = pending.isDamaged
+      ? `The record is damaged, so ${node.name} may have a staged upgrade. Reboot the node first. ${manual}`
+      : `${describePending(node.name, pending)}. After that reboot, run uninstall again.`;
+    return { kept: [{ title: `The install record on ${subject}`, manual: advice }] };
   }
 
   const apply = async () => {
     requireLock();
     await access.nodeControl.removeInstallRecord(node, call);
   };
-  const manual = "Find its key with talosctl get meta, and remove it with talosctl meta delete.";
   return { steps: [{ title: `Delete the install record in the META partition of ${subject}`, manual, apply }] };
 }
 

@@ -112,8 +112,8 @@ export const imageCodes = {
     isSurprise: false,
     areas: [],
     severity: "error",
-    when: "the node hasn't been ready since its last upgrade, and an install would delete the previous Talos version",
-    fix: "Run `rollback` first, or add `--allow lose-fallback`.",
+    when: "the node may boot an untested Talos without a fallback: in a rollback to an unrecorded boot entry, after a failed installer, or in an install before the last upgrade has been ready",
+    fix: "Follow the hint, or add `--allow lose-fallback` if you can reach the node's console.",
   },
   secure_boot_installer: {
     isSurprise: false,

@@ -1,12 +1,18 @@
 /**
- * The gates that keep a working Talos on a node's disk. An installer deletes all boot entries but the default one.
- * See Talos v1.13.9, internal/app/machined/pkg/runtime/v1alpha1/bootloader/sdboot/sdboot.go.
+ * The gates that keep a working Talos on a node's disk. An installer keeps only one of the boot entries.
+ * See Talos v1.15.0, internal/app/machined/pkg/runtime/v1alpha1/bootloader/sdboot/sdboot.go.
  *
  * An install is *pending* if it is on the disk, but the node hasn't booted it. Work that has a `target` version but
  * doesn't disrupt the node is `upgrade --stage`, which leaves such an install.
  */
 
-import { describePending, isStaged, pendingInstall, runsSystem } from "../../diff/install-record.ts";
+import {
+  describePending,
+  type InstallRecord,
+  isStaged,
+  pendingInstall,
+  runsSystem,
+} from "../../diff/install-record.ts";
 import { parseImageReference } from "../../talos/images/image-reference.ts";
 import type { GateFinding } from "../gate.ts";
 import type { NodeIntent, OperationIntent } from "../intent.ts";
@@ -35,15 +41,23 @@ export function gateBootEntries(
   const stagesAnotherImage = target !== undefined && !disrupts && !isStaged(facts, target);
   if (stagesAnotherImage) {
     const hint = "Run `<command> without --stage`. It reboots the node before it installs again.";
-    const loss = `A second install would delete the running ${facts.version}`;
+    const loss = `A second install can delete the running ${facts.version}`;
     return [{ ...finding, severity: "error", message: `${message}. ${loss}`, hint }];
   }
+
+  if (pending.hasFailed && disrupts) return [gateFailedInstall(pending, planned, intent)];
 
   const startsPending = target === undefined && disrupts && !intent.traits.choosesBootEntry;
   if (!startsPending) return [];
 
   const hint = `Run \`sync ${node.name}\` first. The sync boots and checks the installed version, or discards it if the repository has a different version.`;
   return [{ ...finding, severity: "warning", hint }];
+}
+
+/** Requires consent for a reboot after a failed installer, which selects the new entry before it sets the fallback. */
+function gateFailedInstall({ version }: InstallRecord, { node }: NodeIntent, { consents }: OperationIntent) {
+  const message = `The install of ${version} on ${node.name} failed, so its next boot may start ${version} without a fallback`;
+  return requireConsent("lose-fallback", { code: "fallback_lost", message, evidence: [], node: node.name }, consents);
 }
 
 function gateMetaKeys(facts: NodeFacts, { node, target }: NodeIntent): readonly GateFinding[] {
@@ -70,9 +84,10 @@ function gateStagingBeforeReady(facts: NodeFacts, { node, disrupts, target }: No
 }
 
 /**
- * Requires consent for an install that deletes the last Talos that worked.
+ * Requires consent for a new Talos on a node that still has the fallback of its last upgrade.
  *
- * Until a new Talos has been ready once, only the other entry is known to work.
+ * Until that upgrade has been ready once, only the other entry is known to work, and the installer deletes it. And if
+ * the node becomes ready after the install, Talos removes the new fallback along with the old one.
  */
 function gateFallbackLoss(facts: NodeFacts, { node, target }: NodeIntent, { consents }: OperationIntent) {
   if (target?.image === undefined || !facts.fallbackPending || facts.ready) return [];
@@ -80,15 +95,14 @@ function gateFallbackLoss(facts: NodeFacts, { node, target }: NodeIntent, { cons
   const previous = facts.install?.previous;
   const next = { version: parseImageReference(target.image)?.tag ?? "", schematicId: target.schematicId };
   const reinstallsPrevious = previous !== undefined && runsSystem(next, previous);
-  const runsPrevious = previous !== undefined && runsSystem(facts, previous);
   const alreadyRunsNext = runsSystem(facts, next);
-  if (reinstallsPrevious || runsPrevious || alreadyRunsNext) return [];
+  if (reinstallsPrevious || alreadyRunsNext) return [];
 
   const finding = {
     code: "fallback_lost",
-    message: `An install on ${node.name} deletes ${previous?.version ?? "its other boot entry"}, the last Talos version that worked on the node`,
-    evidence: [`${node.name}: ${facts.version} hasn't been ready since it was installed`],
-    hint: `Run \`rollback ${node.name}\` first.`,
+    message: `${node.name} hasn't been ready since its last upgrade, so another install can leave it without a working Talos to fall back to`,
+    evidence: [],
+    hint: previous && runsSystem(facts, previous) ? "Repair the node first." : `Run \`rollback ${node.name}\` first.`,
     node: node.name,
   } as const;
   return [requireConsent("lose-fallback", finding, consents)];

@@ -60,6 +60,7 @@ export function createExecution(context: OperationContext, held: HeldLock | unde
       liveNodes: access.liveNodes,
       ...sealPower(withNodeOutput(nodeControl, redactLog, context.options)),
       kubernetesControl: redacting(withRedactedDenials(write.kubernetes, plan.prepared)),
+      saveInstallResult: write.saveInstallResult,
       openHelmfile: write.openHelmfile,
       snapshots: write.snapshots,
     },

@@ -13,6 +13,7 @@ import type { Helmfile } from "../ports/helmfile.ts";
 import type { KubernetesControl } from "../ports/kubernetes-control.ts";
 import type { StepControl } from "../ports/node-control.ts";
 import type { SnapshotStore } from "../ports/snapshot-store.ts";
+import type { SaveInstallResult } from "../state/install-results.ts";
 import type { Write } from "../state/node-lifecycle.ts";
 import type { StepName, WriteStep } from "../state/operation.ts";
 import type { Baseline, NodeRecord } from "../state/operation-record.ts";
@@ -38,6 +39,7 @@ export interface ExecutionPorts {
   readonly liveNodes: LiveNodes;
   readonly nodeControl: StepControl;
   readonly power: SealedPower;
+  readonly saveInstallResult: SaveInstallResult;
   readonly kubernetesControl: KubernetesControl;
   readonly openHelmfile: () => Promise<Helmfile>;
   readonly snapshots: SnapshotStore;

@@ -32,8 +32,8 @@ export interface ResetRequest {
 }
 
 export interface PullOptions extends Abortable {
-  /** `system` (default) for installers and the kubelet, `cri` for pods. */
-  readonly store?: "cri" | "system";
+  /** `installer` (default) for the store that `installImage` uses, `system` for the kubelet, `cri` for pods. */
+  readonly store?: "cri" | "installer" | "system";
   onProgress?(percent: number): void;
 }
 
@@ -68,23 +68,18 @@ export interface NodeControl {
   /**
    * Stores the install record in the META partition.
    *
-   * Talos rewrites META from memory. That erases a fallback that an installer wrote during this boot, unless
-   * `setFallback` was called first. See Talos v1.13.9, internal/pkg/meta/meta.go.
+   * Never call this between the start of an installer and the reboot. Talos rewrites META from memory, which erases the
+   * fallback that the installer has written to the disk. See Talos v1.15.0, internal/pkg/meta/meta.go.
    */
   recordInstall(node: Node, record: InstallRecord, abortable: Abortable): Promise<void>;
   /** Deletes the install record from META, if it exists. Like `recordInstall`, this call can erase a fallback. */
   removeInstallRecord(node: Node, abortable: Abortable): Promise<void>;
-  /**
-   * Enables or disables the fallback, with which Talos switches to the other boot entry if the next boot fails.
-   * See Talos v1.13.9, internal/app/machined/revert.go.
-   */
-  setFallback(node: Node, isOn: boolean, abortable: Abortable): Promise<void>;
   /** Pulls an image, and returns its reference, pinned by digest if the node reports one. */
   pullImage(node: Node, image: string, options: PullOptions): Promise<string>;
   /**
-   * Installs an image as the default boot entry, without a reboot. Requires Talos 1.13 or later.
-   * Of the older entries, only the previous default is kept.
-   * See Talos v1.13.9, internal/app/machined/pkg/runtime/v1alpha1/bootloader/sdboot/sdboot.go.
+   * Installs an image as the default boot entry, and then sets the fallback. Requires Talos 1.13 or later.
+   * The image must have been pulled in this boot. See Talos v1.15.0, cmd/installer/pkg/install/install.go.
+   * @throws UserError `node_failed` if the installer has failed after it may have written to the disk
    */
   installImage(node: Node, image: string, options: Abortable): Promise<void>;
   /** Installs an image and reboots in one call, for Talos before 1.13. */

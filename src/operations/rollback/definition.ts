@@ -11,7 +11,7 @@ export const rollbackOperation: OperationDefinition<OperationCommandOf<"rollback
   plan: async (spec, inputs, ports, abortable) =>
     planNodes(spec, inputs, ports, abortable, {
       planNode: (node, { facts }) => rollbackNode(node, facts),
-      findings: await gateRollbacks(inputs, ports.access.liveNodes, abortable),
+      findings: await gateRollbacks(inputs, spec, ports.access.liveNodes, abortable),
       ignoresRebootMode: true,
     }),
 };

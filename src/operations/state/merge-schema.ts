@@ -2,6 +2,7 @@
 
 import * as z from "zod/mini";
 import type { InactiveChange } from "../../diff/inactive-schema.ts";
+import type { InstallResult } from "../../diff/install-schema.ts";
 import { type Stored, storedObject } from "../../shared/stored-schema.ts";
 
 /** The record of one field on one node. IDs and values are the keyed hashes of a `ComparedField`. */
@@ -124,6 +125,8 @@ export interface MergeState {
   readonly handled?: Stored<typeof handledSchema>;
   readonly soak?: Soak;
   readonly inactive?: readonly InactiveChange[];
+  /** The result of each node's last installer, by node address. */
+  readonly installs?: Readonly<Record<string, InstallResult>>;
 }
 
 /** An update that replaces only the given parts. `null` removes the soak. */

@@ -1,18 +1,21 @@
 /**
- * The steps that change a node's boot entries. Every step keeps a working entry that the node can fall back to.
+ * The steps that change a node's boot entries.
  *
- * The fallback is the `Upgrade` tag in the META partition. While the tag is set, Talos switches to the other boot entry
- * after a failed boot.
- * See Talos v1.13.9, internal/app/machined/revert.go.
+ * Only Talos' installer sets the fallback, which is the `Upgrade` tag in the META partition. While the tag is set, Talos
+ * switches to the other boot entry after a failed boot. A write to META between the installer's start and the reboot
+ * would erase the tag, so the install record is only written before and after that time.
+ * See Talos v1.15.0, internal/app/machined/revert.go and internal/pkg/meta/meta.go.
  */
 
 import type { RebootMode } from "../../desired/cluster/cluster.ts";
 import { hashImage, type InstallRecord, pendingInstall } from "../../diff/install-record.ts";
+import type { InstallResult } from "../../diff/install-schema.ts";
 import type { NodeTarget } from "../../health/intent.ts";
 import type { NodeFacts } from "../../health/observation.ts";
-import { UserError } from "../../shared/errors.ts";
-import { factsOf, type StepContext } from "../execution/node-task.ts";
-import { apiSeconds, retry, withTimeout } from "../execution/poll.ts";
+import { ignoreUserError, UserError } from "../../shared/errors.ts";
+import { factsOf, type StepContext, type WaitContext } from "../execution/node-task.ts";
+import { apiSeconds, poll, retry, retryKubernetes, retryNode, withTimeout } from "../execution/poll.ts";
+import type { Detail } from "../execution/record-progress.ts";
 import type { PowerControl } from "../ports/node-control.ts";
 
 export interface UpgradeTarget extends NodeTarget {
@@ -20,29 +23,43 @@ export interface UpgradeTarget extends NodeTarget {
   readonly image: string;
 }
 
-/**
- * How long to wait for an interrupted install. The installer usually needs a few seconds, and keeps running after its
- * client disconnects. See Talos v1.13.9, internal/app/lifecycle/container.go.
- */
+/** The time for the installer of an interrupted run to start. It usually needs a few seconds in all. */
 const installerMs = 60_000;
 
-/** Runs the installer, at most once per boot, and records its start and its result on the node. */
-export async function installOnce(context: StepContext, before: NodeFacts, target: UpgradeTarget, pinnedImage: string) {
-  const { node, ports, limits, signal } = context;
-  await context.write("install", async () => {
+/** Runs the installer, at most once per boot. Records its start on the node, and its result in the cluster. */
+export async function installOnce(
+  context: WaitContext,
+  before: NodeFacts,
+  target: UpgradeTarget,
+  pinnedImage: string,
+): Promise<void> {
+  const { node, ports, limits } = context;
+  await context.write("install", async (detail) => {
     const facts = await readSameBoot(context, before);
     if (pendingInstall(facts) !== undefined) throw bootChangedError(context);
 
     await context.holdLock();
-    const record = await recordStart(context, facts, target, "started");
-    await withTimeout(`Installing on ${node.name}`, context, limits.installSeconds, (signal) =>
-      ports.nodeControl.installImage(node, pinnedImage, { signal }),
-    );
+    const { startedAt } = await recordStart(context, facts, target, "started");
+    try {
+      await withTimeout(`Installing on ${node.name}`, context, limits.installSeconds, (signal) =>
+        ports.nodeControl.installImage(node, pinnedImage, { signal }),
+      );
+    } catch (error) {
+      const mayHaveWritten = error instanceof UserError && error.code === "node_failed";
+      if (mayHaveWritten) await saveResult(context, { startedAt, state: "failed" }, detail);
+      throw error;
+    }
+    await saveResult(context, { startedAt, state: "installed" }, detail);
+  });
+}
 
-    // Set the fallback first. machined overwrites META from memory, so saving the record would erase the fallback that
-    // the installer wrote. See Talos v1.13.9, internal/pkg/meta/meta.go.
-    await setFallback(context, { enabled: true });
-    await ports.nodeControl.recordInstall(node, { ...record, state: "installed" }, { signal });
+/** Saves an installer's result. An upgrade also has to work without Kubernetes, and later runs then find no result. */
+async function saveResult(context: WaitContext, result: InstallResult, detail: Detail): Promise<void> {
+  const { node, ports, observation, signal } = context;
+  const save = () => ports.saveInstallResult(node, result, { signal });
+  await (observation.kubernetes.kind === "read" ? retryKubernetes(save, context) : save()).catch((error) => {
+    ignoreUserError(error);
+    detail("its result couldn't be saved in Kubernetes");
   });
 }
 
@@ -74,69 +91,51 @@ export async function recordStart(
   return record;
 }
 
-/** Waits for an installer that was started earlier in this boot, instead of installing again. */
+/**
+ * Waits for an installer that was started earlier in this boot, instead of installing again.
+ *
+ * An installer keeps running after its client disconnects, and sets the fallback last. Meanwhile, Talos lists its
+ * process. See Talos v1.15.0, internal/app/lifecycle/container.go.
+ * @throws UserError `node_busy` if it is still running after the install timeout
+ */
 export async function awaitInstaller(context: StepContext, before: NodeFacts, pending: InstallRecord): Promise<void> {
-  const { node, ports, clock, signal } = context;
+  const { node, ports, limits, clock, signal } = context;
   const isInstalled = pending.state === "installed";
+  const hasEnded = async () => {
+    const processes = await retryNode(() => ports.components.resources(node, processKind, { signal }), context);
+    return processes.some(({ id }) => id === "installer") ? undefined : true;
+  };
+
   await context.write("install", async (detail) => {
     detail(isInstalled ? `${pending.version} is already installed` : "an earlier install has an unknown result");
     const remainingMs = Math.min(installerMs, pending.startedAt + installerMs - clock.now());
     if (!isInstalled && remainingMs > 0) await clock.sleep(remainingMs, signal);
+    if (!isInstalled && !(await poll(hasEnded, context, limits.installSeconds))) throw bootChangedError(context);
 
     await readSameBoot(context, before);
-    if (!pending.isDamaged) return;
-
-    // Rewrite a damaged record, or it would still look like a pending install after the reboot.
-    await context.holdLock();
-    await ports.nodeControl.recordInstall(node, pending, { signal });
   });
+}
+
+const processKind = { namespace: "runtime", type: "ServicePIDs.runtime.talos.dev" };
+
+/** Reboots into the default boot entry. */
+export function rebootIntoDefault(context: StepContext, power: PowerControl, mode: RebootMode): Promise<void> {
+  return context.write("reboot", () => power.reboot(context.node, mode, { signal: context.signal }));
 }
 
 /**
- * Sets the fallback, and reboots into the default boot entry.
- *
- * The fallback may be missing: the installer can fail before setting it, and Talos removes it when the current boot
- * first becomes ready, even if that happens after the install.
- * See Talos v1.13.9, internal/app/machined/pkg/controllers/runtime/drop_upgrade_fallback.go.
+ * Reboots into the boot entry that isn't the default. That entry must be known to boot, or the user must have accepted
+ * the risk, because Talos' `Rollback` call sets no fallback.
+ * See Talos v1.15.0, internal/app/machined/internal/server/v1alpha1/v1alpha1_server.go.
  */
-export async function rebootIntoDefault(context: StepContext, power: PowerControl, mode: RebootMode): Promise<void> {
-  const { node, signal } = context;
-  await context.write("reboot", async () => {
-    await setFallback(context, { enabled: true });
-    await power.reboot(node, mode, { signal });
-  });
+export function switchEntry(context: StepContext, power: PowerControl): Promise<void> {
+  return context.write("rollback", () => power.rollback(context.node, { signal: context.signal }));
 }
 
-/**
- * Sets the fallback, and reboots into the boot entry that isn't the default.
- *
- * Talos' `Rollback` call sets no fallback, so a broken entry would cause a boot loop.
- * See Talos v1.13.9, internal/app/machined/internal/server/v1alpha1/v1alpha1_server.go.
- */
-export async function switchEntry(
-  context: StepContext,
-  power: PowerControl,
-  { fallbackPending: hadFallback }: NodeFacts,
-): Promise<void> {
-  const { node, signal } = context;
-  await context.write("rollback", async () => {
-    await setFallback(context, { enabled: true });
-    try {
-      await power.rollback(node, { signal });
-    } catch (error) {
-      // Remove our fallback only after a definite refusal. After any other error, the node may be rebooting.
-      const isRefused = error instanceof UserError && error.code === "operation_refused";
-      if (isRefused && !hadFallback) await setFallback(context, { enabled: false });
-      throw error;
-    }
-  });
-}
-
-/** Sets or removes the fallback. The second check of the lock protects the caller's next write. */
-async function setFallback(context: StepContext, { enabled }: { readonly enabled: boolean }): Promise<void> {
+/** Rewrites the install record. Only call this after a reboot, and before another installer starts. */
+export async function rewriteRecord(context: StepContext, record: InstallRecord): Promise<void> {
   await context.holdLock();
-  await context.ports.nodeControl.setFallback(context.node, enabled, { signal: context.signal });
-  await context.holdLock();
+  await context.ports.nodeControl.recordInstall(context.node, record, { signal: context.signal });
 }
 
 /**

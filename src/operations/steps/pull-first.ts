@@ -11,7 +11,7 @@ import { pullWithRetries } from "./pull-image.ts";
 export interface ImagePull {
   readonly node: Node;
   readonly image: string;
-  /** The image store to pull into. Default: the store for Talos system services. */
+  /** The image store to pull into. Default: the store for installers. */
   readonly store?: PullOptions["store"];
 }
 

@@ -85,7 +85,7 @@ async function rollBack(context: NodeContext, before: NodeFacts): Promise<void> 
     afterDrain: async () => {
       await readSameBoot(context, before);
     },
-    act: (power) => switchEntry(context, power, before),
+    act: (power) => switchEntry(context, power),
     wait: () =>
       context.step("wait", async (detail) => {
         const factsAfter = await waitUntilBack(context, {

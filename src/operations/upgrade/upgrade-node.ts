@@ -11,6 +11,7 @@ import { type InstallRecord, isInstallOf, isStaged, pendingInstall, runsSystem }
 import type { NodeTarget } from "../../health/intent.ts";
 import { hasRebooted, runsTarget } from "../../health/node-state.ts";
 import type { NodeFacts } from "../../health/observation.ts";
+import { ignoreCodes } from "../../shared/errors.ts";
 import { hasFeature } from "../../talos/releases.ts";
 import { factsOf, type NodeContext, type NodeTask, type WaitContext } from "../execution/node-task.ts";
 import { retryNode } from "../execution/poll.ts";
@@ -22,6 +23,7 @@ import {
   readSameBoot,
   rebootIntoDefault,
   recordStart,
+  rewriteRecord,
   switchEntry,
   type UpgradeTarget,
 } from "../steps/boot-entries.ts";
@@ -140,17 +142,23 @@ async function bootIntoTarget(
       await beforeReboot?.(context);
     },
     act: (power) => rebootIntoDefault(context, power, mode),
-    wait: () => waitForReboot(context, running, target),
+    wait: async () => completeRecord(context, await waitForReboot(context, running, target), target),
   });
+}
+
+/** Adds the result to the install record of a node that has booted the target, so that no reading needs Kubernetes. */
+async function completeRecord(context: NodeContext, { install }: NodeFacts, target: UpgradeTarget): Promise<void> {
+  if (install === undefined || !isInstallOf(install, target)) return;
+  // The upgrade has worked even if this write fails.
+  await rewriteRecord(context, { ...install, state: "installed" }).catch(ignoreCodes("unreachable", "timeout"));
 }
 
 /**
  * Upgrades a node that has run an installer since its last boot. The node is drained once, but may reboot repeatedly.
  *
- * An installer keeps only the default boot entry. For example, m02 runs v1.13.7 and has v1.13.8 staged, which is now
+ * An installer may keep only the default boot entry. For example, m02 runs v1.13.7 and has v1.13.8 staged, which is now
  * the default. Installing v1.13.9 would delete v1.13.7, the only version known to work. So m02 first reboots into
  * v1.13.7 with a rollback, and then installs v1.13.9.
- * See Talos v1.13.9, internal/app/machined/pkg/runtime/v1alpha1/bootloader/sdboot/sdboot.go, and grub/boot_label.go.
  *
  * If the earlier install was interrupted, the default entry is unknown. m02 then reboots to find out, and is rolled
  * back if it boots v1.13.8.
@@ -163,7 +171,8 @@ async function rebootFirst(
 ) {
   const { mode, beforeReboot } = options;
   const before = factsOf(context.node, context.reading);
-  const pinnedImage = runsTarget(before, target) ? target.image : await snapshotAndPull(context, target.image);
+  // A missing image must be noticed before the drain.
+  if (!runsTarget(before, target)) await snapshotAndPull(context, target.image);
   const isPendingTheDefault = pending.state === "installed";
 
   await disruptNode(context, {
@@ -173,16 +182,20 @@ async function rebootFirst(
       else await awaitInstaller(context, before, pending);
       await beforeReboot?.(context);
     },
-    act: (power) =>
-      isPendingTheDefault ? switchEntry(context, power, before) : rebootIntoDefault(context, power, mode),
+    act: (power) => (isPendingTheDefault ? switchEntry(context, power) : rebootIntoDefault(context, power, mode)),
     wait: async () => {
-      const afterReboot = await rollBackIfUnwanted(context, await waitForReboot(context, before), before, target);
-      if (runsTarget(afterReboot, target)) return;
+      const booted = await waitForReboot(context, before);
+      // A damaged record would look like a pending install in every boot.
+      if (pending.isDamaged) await rewriteRecord(context, pending);
 
+      const afterReboot = await rollBackIfUnwanted(context, booted, before, target);
+      if (runsTarget(afterReboot, target)) return completeRecord(context, afterReboot, target);
+
+      const pinnedImage = await snapshotAndPull(context, target.image);
       await context.gate();
       await installOnce(context, afterReboot, target, pinnedImage);
       await takeDown(context, (power) => rebootIntoDefault(context, power, mode));
-      await waitForReboot(context, afterReboot, target);
+      await completeRecord(context, await waitForReboot(context, afterReboot, target), target);
     },
   });
 }
@@ -191,7 +204,7 @@ async function rebootFirst(
 async function rollBackIfUnwanted(context: NodeContext, booted: NodeFacts, before: NodeFacts, target: UpgradeTarget) {
   if (runsTarget(booted, target) || runsSystem(booted, before)) return booted;
 
-  await takeDown(context, (power) => switchEntry(context, power, booted));
+  await takeDown(context, (power) => switchEntry(context, power));
   return waitForReboot(context, booted, { version: before.version, schematicId: before.schematicId });
 }
 

@@ -69,8 +69,7 @@ function listDifferences(actual: Ending, expected: Ending): Difference[] {
  */
 function isInstallUnknown({ kind, at }: Interruption, { writes, reason }: Ending): boolean {
   const firstUnsent = kind === "kill before" || kind === "lost request" ? at : at + 1;
-  // Two more writes follow the installer: the fallback, and the result.
-  const from = reason?.message.includes("Talos rolled back") ? firstUnsent - 2 : firstUnsent;
+  const from = reason?.code === "node_rolled_back" ? firstUnsent - 1 : firstUnsent;
   return kind !== "pause" && writes.slice(from, firstUnsent + 1).some((write) => write.startsWith("install "));
 }
 

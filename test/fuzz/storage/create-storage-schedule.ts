@@ -36,7 +36,7 @@ function taskFor(names: readonly string[]): fc.Arbitrary<Task> {
   const commands = (node: string) => [
     "reboot all",
     `reboot ${node}`,
-    `rollback ${node}`,
+    `rollback ${node} --allow lose-fallback`,
     `shutdown ${node}`,
     `shutdown ${node} --force`,
     `reset ${node}`,

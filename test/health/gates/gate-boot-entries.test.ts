@@ -10,6 +10,7 @@ const stage = (version: string) => ({ ...to(version), disrupts: false });
 
 const { install } = stagedUpgrade;
 const staged = { ...stagedUpgrade, install: { ...install, imageHash: hashImage(to("v1.13.9").target.image) } };
+const failed = { ...staged, install: { ...staged.install, state: "started", hasFailed: true } } as const;
 const neverReady = { fallbackPending: true, ready: false, schematicId: undefined };
 const cameFrom = (version: string) => ({ ...neverReady, bootId: "2", install: { ...install, previous: { version } } });
 
@@ -28,7 +29,15 @@ test.each<[string, FactChanges, Partial<NodeIntent>, string?]>([
   ["keeps another tool's fallback", neverReady, to("v1.13.9"), "error fallback_lost"],
   ["installs the fallback again", cameFrom("v1.13.7"), to("v1.13.7")],
   ["installs the running version again", cameFrom("v1.13.7"), to("v1.13.8")],
-  ["replaces a fallback that equals the running system", cameFrom("v1.13.8"), to("v1.13.9")],
+  [
+    "keeps Talos from removing the new fallback when it gets ready",
+    cameFrom("v1.13.8"),
+    to("v1.13.9"),
+    "error fallback_lost",
+  ],
+  ["holds a reboot after a failed installer", failed, {}, "error fallback_lost"],
+  ["holds an upgrade after a failed installer", failed, to("v1.13.9"), "error fallback_lost"],
+  ["accepts a config after a failed installer", failed, { disrupts: false }],
   ["reboots a node that never got ready", neverReady, {}],
 ])("gateBootEntries() %s", (_, facts, work, finding) => {
   const planned = nodeIntent("talos-w01", work);

@@ -130,7 +130,7 @@ describe("a node isn't done", () => {
   it.each(["reboot", "rollback"])("if it fails soon after a %s", async (command) => {
     const scene = await operateScene();
     scene.world.defects = () => [{ part: "kubelet", afterMs: 25_000 }];
-    expect(statesOf(await scene.operate(`${command} w1`))).toEqual({ w1: "failed" });
+    expect(statesOf(await scene.operate(`${command} w1 --allow lose-fallback`))).toEqual({ w1: "failed" });
     expect(changesIn(scene)).toEqual([`${command} w1`]);
   });
 

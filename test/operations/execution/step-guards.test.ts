@@ -9,6 +9,7 @@ import { needsNoReboot, needsReboot, since112, syncing, versionedConfig } from "
 import type { World } from "../../support/world/world.ts";
 
 const { signal } = new AbortController();
+const rollback = "rollback w1 --allow lose-fallback";
 const upgrade = "upgrade w1 --version v1.13.9";
 const restore = "restore latest --confirm main";
 
@@ -137,7 +138,7 @@ describe("a node keeps its boot entries", () => {
     expect([result?.progress.reason?.code, nodeWrites(world)]).toEqual(["node_busy", []]);
   });
 
-  it.each([upgrade, "rollback w1"])("if it reboots during the drain for %s", async (line) => {
+  it.each([upgrade, rollback])("if it reboots during the drain for %s", async (line) => {
     const { world, operate } = await operateScene();
     const worker = world.at("w1");
     const result = await operate(
@@ -167,10 +168,10 @@ describe("a node keeps its boot entries", () => {
 
 describe("rollback", () => {
   it("isn't repeated after an interruption if the other entry didn't boot", async () => {
-    const scene = await operateScene({ faults: { w1: "rolls-back" } });
+    const scene = await operateScene({ faults: { w1: "rolls-back" }, violations: ["boot-entry-lost"] });
     const process = scene.world.process("killed");
     process.afterWrite = (what) => Object.assign(process, { dead: what === "rollback w1" });
-    await scene.operate("rollback w1", { process });
+    await scene.operate(rollback, { process });
 
     const result = await scene.continue();
 
@@ -181,7 +182,7 @@ describe("rollback", () => {
     const { world, operate } = await operateScene(syncing({ talos: "v1.12.6" }, {}));
     const staged = Buffer.from(versionedConfig({ talos: "v1.12.6", documents: since112 }));
     const result = await operate(
-      "rollback w1",
+      rollback,
       atStep("w1", "check", () => Object.assign(world.at("w1"), { staged })),
     );
     expect(result?.progress.reason?.message).toContain("can't read its config");

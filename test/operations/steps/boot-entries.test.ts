@@ -94,13 +94,66 @@ describe("a node that is back on its old Talos, but reports another boot entry",
   });
 });
 
-test("upgrade sets the fallback again if Talos dropped it after the install", async () => {
+test("a staged upgrade that doesn't boot falls back", async () => {
   const scene = await operateScene({ faults: { w1: "rolls-back" } });
   await scene.operate(`${upgrade} --stage`);
-  scene.world.at("w1").fallback = undefined;
 
   expect(await scene.operate(upgrade)).toHaveProperty("progress.reason.code", "node_rolled_back");
-  expect(scene.world.violations).toEqual([]);
+  expect(bootWrites(scene)).toEqual(["install", "reboot"]);
+});
+
+test("the node's own record has the result after the reboot", async () => {
+  const scene = await operateScene();
+  await scene.operate(upgrade);
+
+  expect(scene.world.log.filter((line) => /^(meta|install|reboot) /.test(line))).toEqual([
+    "meta w1",
+    "install w1",
+    "reboot w1",
+    "meta w1",
+  ]);
+  expect(scene.world.at("w1").install).toMatchObject({ version: "v1.13.9", state: "installed" });
+});
+
+describe("a staged upgrade whose result the cluster has lost", () => {
+  async function afterLoss() {
+    const scene = await operateScene();
+    await scene.operate(`${upgrade} --stage`);
+    scene.world.merges = {};
+    return scene;
+  }
+
+  test("is booted without a second install", async () => {
+    const scene = await afterLoss();
+
+    expect(await scene.operate(upgrade)).toHaveProperty("progress.state", "succeeded");
+    expect(bootWrites(scene)).toEqual(["install", "reboot"]);
+  });
+
+  test("isn't discarded with a rollback", async () => {
+    expect(await findingsOf(await afterLoss(), "rollback w1")).toMatchObject([{ code: "rollback_unsafe" }]);
+  });
+});
+
+test("the result of an earlier install doesn't count for a later one", async () => {
+  const scene = await operateScene();
+  await scene.operate("upgrade w1 --version v1.13.9");
+  const process = scene.world.process("killed");
+  process.afterWrite = (what) => {
+    process.dead = what === "meta w1";
+  };
+  await scene.operate("upgrade w1 --version v1.13.10", { process });
+
+  expect(await findingsOf(scene, "rollback w1")).toContainEqual(expect.objectContaining({ code: "rollback_unsafe" }));
+});
+
+test("every node of a batch keeps its result", async () => {
+  const workers = ["w1", "w2", "w3"].map((name) => ({ name, role: "worker" }) as const);
+  const nodes = [{ name: "m1", role: "controlplane" } as const, ...workers];
+  const scene = await operateScene({ nodes, settings: "    operations: { maxUnavailable: 3 }\n" });
+  await scene.operate("upgrade workers --version v1.13.9");
+
+  expect(Object.values(scene.world.merges.installs ?? {})).toMatchObject(workers.map(() => ({ state: "installed" })));
 });
 
 test("upgrade --stage is refused while the node boots", async () => {
@@ -119,6 +172,28 @@ describe("after an install with an unknown result", () => {
 
     expect(await scene.continue()).toHaveProperty("progress.state", "succeeded");
     expect(bootWrites(scene)).toEqual(["install", "reboot"]);
+  });
+
+  test.each([
+    { minutes: 3, writes: ["install", "reboot"] },
+    { minutes: 60, writes: ["install"] },
+  ])("continue doesn't reboot while an installer runs for $minutes minutes", async ({ minutes, writes }) => {
+    const scene = await operateScene();
+    const { world } = scene;
+    await killAfterInstall(scene);
+    const endsAt = world.time.now() + minutes * 60_000;
+    const isRunning = () => world.time.now() < endsAt;
+    world.talosResources = (_, type) =>
+      type.startsWith("ServicePIDs") && isRunning()
+        ? [{ id: "installer", spec: {}, version: "1", createdAt: 0, updatedAt: 0 }]
+        : [];
+    const process = world.process("laptop-again");
+    const early: string[] = [];
+    process.afterWrite = (what) => early.push(...(what === "reboot w1" && isRunning() ? [what] : []));
+
+    await scene.continue({ process });
+
+    expect([bootWrites(scene), early]).toEqual([writes, []]);
   });
 
   test("continue installs in a new boot if the first install had failed", async () => {
@@ -175,27 +250,59 @@ describe("rollback", () => {
     expect(await findingsOf(scene, "rollback w1")).toMatchObject([{ ...refused[0], evidence }]);
   });
 
-  test("keeps a fallback in case an entry from another tool is broken", async () => {
+  test("into an entry from another tool requires consent", async () => {
     const scene = await operateScene({ faults: { w1: "rolls-back" } });
 
-    expect(await scene.operate("rollback w1")).toHaveProperty("progress.state", "failed");
-    expect(scene.world.violations).toEqual([]);
+    expect(await findingsOf(scene, "rollback w1")).toMatchObject([{ severity: "error", consent: "lose-fallback" }]);
+    expect(await scene.operate("rollback w1")).toHaveProperty("progress.state", "refused");
+    expect(bootWrites(scene)).toEqual([]);
   });
 
-  test("isn't repeated by continue if the other entry doesn't boot", async () => {
-    const scene = await operateScene({ faults: { w1: "rolls-back" } });
+  test.each([
+    { line: "rollback w1 --allow lose-fallback", writes: ["rollback"] },
+    { line: "upgrade w1 --version v1.13.7 --allow downgrade", writes: ["install", "reboot"] },
+  ])("into an entry from another tool works as `$line`", async ({ line, writes }) => {
+    const scene = await operateScene();
 
-    expect(await scene.operate("rollback w1")).toHaveProperty("progress.reason.code", "rollback_failed");
-    await expect(scene.continue()).rejects.toThrow();
+    expect(await scene.operate(line)).toHaveProperty("progress.state", "succeeded");
+    expect([scene.world.at("w1").runs.version, bootWrites(scene)]).toEqual(["v1.13.7", writes]);
+  });
+
+  test("needs no consent while the node has the fallback of another tool's upgrade, also to resume", async () => {
+    const scene = await operateScene();
+    scene.world.at("w1").fallback = "loaded";
+    const process = scene.world.process("killed");
+    process.afterWrite = (what) => {
+      process.dead = what === "uncordon w1";
+    };
+    await scene.operate("rollback w1", { process });
+
+    expect(await scene.continue()).toHaveProperty("progress.state", "succeeded");
     expect(bootWrites(scene)).toEqual(["rollback"]);
   });
 
-  test("leaves no fallback if the node has no other entry", async () => {
+  test.each(["rollback w1", "uncordon w1"])("is finished by continue after a kill at `%s`", async (write) => {
     const scene = await operateScene();
-    scene.world.at("w1").other = undefined;
+    await scene.operate(upgrade);
+    const process = scene.world.process("killed");
+    process.afterWrite = (what) => {
+      process.dead = what === write;
+    };
+    await scene.operate("rollback w1", { process });
+    await scene.world.time.pass(scene.world.time.sleep(120_000, new AbortController().signal));
 
-    expect(await scene.operate("rollback w1")).toHaveProperty("progress.state", "failed");
-    expect(scene.world.at("w1").fallback).toBeUndefined();
+    expect(await scene.continue()).toHaveProperty("progress.state", "succeeded");
+    expect(bootWrites(scene)).toEqual(["install", "reboot", "rollback"]);
+  });
+
+  test("isn't repeated by continue if the node comes back with the same Talos", async () => {
+    const scene = await operateScene({ faults: { w1: "rolls-back" }, violations: ["boot-entry-lost"] });
+
+    const result = await scene.operate("rollback w1 --allow lose-fallback");
+
+    expect(result).toHaveProperty("progress.reason.code", "rollback_failed");
+    await expect(scene.continue()).rejects.toThrow();
+    expect(bootWrites(scene)).toEqual(["rollback"]);
   });
 });
 

@@ -41,7 +41,7 @@ describe("a node whose other replica fails", () => {
     { line: "upgrade m2", checks: [longhornCheck] },
     { line: "shutdown m2", checks: [] },
     { line: "reset m2", checks: [] },
-    { line: "rollback m2", checks: [] },
+    { line: "rollback m2 --allow lose-fallback", checks: [] },
   ])("stays up after its drain in $line, and the offer gets through: %#", async ({ line, checks }) => {
     const scene = await clusterWithLonghorn({ checks });
     const { world, longhorn } = scene;

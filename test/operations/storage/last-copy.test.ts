@@ -30,7 +30,7 @@ describe.each<[string, string, StorageOptions?]>([
   ["reboot m2 --no-drain", ""],
   ["reboot m2 --without-lock", ""],
   ["reboot m2 --allow failing-checks", "", { checks: [longhornCheck] }],
-  ["rollback m2", ""],
+  ["rollback m2 --allow lose-fallback", ""],
   ["shutdown m2", ""],
   ["shutdown m2 --force", "", { violations: ["went-undrained"] }],
   ["reset m2", ""],

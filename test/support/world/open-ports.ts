@@ -483,6 +483,12 @@ function nodeControl(world: World, process: Process, { changing, underLock }: Wr
       world.requireGate(process, `${what} ${node.name}`, subject, since);
       return change(one);
     });
+  const writeMeta = (node: Node, record: WorldNode["install"]) =>
+    underLock(`meta ${node.name}`, () => {
+      const one = running(node);
+      if (one.hasRunInstaller) world.violate("meta-after-install", `${node.name} has run an installer in this boot`);
+      one.install = record;
+    });
   return {
     ...machineControl(world, changing),
     apply: (node, { config, mode, dryRun = false, revertAfterSeconds = 60 }) =>
@@ -522,20 +528,8 @@ function nodeControl(world: World, process: Process, { changing, underLock }: Wr
         if (one.other === undefined) throw failure("operation_refused", "there is no other boot entry");
         world.reboot(one, one.isPending ? one.runs : one.other);
       }),
-    recordInstall: (node, record) =>
-      underLock(`meta ${node.name}`, () => {
-        const one = running(node);
-        one.install = record;
-        if (one.fallback === "on-disk") one.fallback = undefined;
-      }),
-    removeInstallRecord: (node) =>
-      underLock(`meta ${node.name}`, () => {
-        running(node).install = undefined;
-      }),
-    setFallback: (node, isOn) =>
-      underLock(`meta ${node.name}`, () => {
-        running(node).fallback = isOn ? "loaded" : undefined;
-      }),
+    recordInstall: writeMeta,
+    removeInstallRecord: (node) => writeMeta(node, undefined),
     pullImage: async (node, image, { signal }) => {
       const key = `${node.name} ${image}`;
       if (world.pullMs > 0 && !world.pulled.has(key)) await world.time.sleep(world.pullMs, signal);
@@ -550,7 +544,8 @@ function nodeControl(world: World, process: Process, { changing, underLock }: Wr
         node,
         "install",
         (one) => {
-          if (takeFault(one, "install-fails")) throw failure("node_failed", "the installer ended with 4");
+          one.hasRunInstaller = true;
+          if (takeFault(one, "install-fails")) throw failure("operation_refused", "the installer ended with 4");
           world.install(one, systemOf(image));
         },
         { since: "taken-down" },

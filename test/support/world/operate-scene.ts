@@ -17,6 +17,7 @@ import {
   prepareOperation,
   type RunnerPlace,
 } from "../../../src/operations/operate.ts";
+import { trackInstallResults } from "../../../src/operations/state/install-results.ts";
 import { assertHintsFit } from "../hint-flags.ts";
 import { requirePlan } from "./require-plan.ts";
 // Loaded ahead: the virtual clock would jump while the operation waits for this import.
@@ -139,10 +140,9 @@ function signalsOf({ signal, stop }: RunOptions) {
 }
 
 export function portsOf(world: World, process: Process, options: RunOptions): OperatePorts {
-  const { nodes, machines, kubernetes, liveNodes, control, kubernetesControl, lock, snapshots, clock } = openPorts(
-    world,
-    process,
-  );
+  const opened = openPorts(world, process);
+  const { machines, kubernetes, control, kubernetesControl, lock, snapshots, clock } = opened;
+  const { nodes, liveNodes, saveInstallResult } = trackInstallResults(opened, lock);
   const access: OperatePorts["access"] = {
     liveNodes,
     nodes,
@@ -164,6 +164,7 @@ export function portsOf(world: World, process: Process, options: RunOptions): Op
       kubernetes: kubernetesControl,
       lock,
       snapshots,
+      saveInstallResult,
     },
     holder: process.holder,
     runner: options.runner ?? { inCluster: false },

@@ -85,7 +85,6 @@ function talosWrites(world: World): Writes<NodeControl> {
     },
     reset: ({ name }, { partitions }) => ({ method: "Reset", node: name, partitions }),
     rollback: sends("Rollback"),
-    setFallback: sends("MetaWrite"),
     shutdown: sends("Shutdown"),
     snapshot: nothing,
     upgradeAtOnce: ({ name }, image) => ({ method: "Upgrade", node: name, image }),

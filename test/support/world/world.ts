@@ -105,9 +105,11 @@ export interface WorldNode {
   other: System | undefined;
   /** An installer wrote the other entry, which hasn't been booted yet. */
   isPending: boolean;
+  /** An installer has started in this boot, even if it has failed. */
+  hasRunInstaller?: boolean;
   /** The entry that fails at every boot. */
   badEntry: System | undefined;
-  /** META's fallback tag. An installer sets it only on the disk, where the next META write erases it. */
+  /** META's fallback tag. An installer sets it only on the disk, and the next boot loads it. */
   fallback: "loaded" | "on-disk" | undefined;
   install: InstallRecord | undefined;
   config: Uint8Array;
@@ -570,11 +572,13 @@ export class World {
       this.violate("boot-entry-lost", `a second install deleted the system that ${one.node.name} runs`);
     one.other = system;
     one.isPending = true;
+    one.hasRunInstaller = true;
     one.fallback ??= "on-disk";
   }
 
   /** Swaps the hardware for a new machine in maintenance mode. */
   swapMachine(one: WorldNode, partitions: readonly string[] = []): void {
+    one.hasRunInstaller = false;
     Object.assign(one, { partitions, install: undefined, etcdData: undefined, pods: [], bootTime: one.bootTime + 1 });
     for (const system of this.storage) system.wipe(one, partitionsOf(one.config));
     this.goDown(one, "maintenance");
@@ -680,6 +684,7 @@ export class World {
     if (boots !== one.runs) one.other = one.runs;
     one.runs = boots;
     one.isPending = false;
+    one.hasRunInstaller = false;
     one.fallback = undefined;
     if (one.staged !== undefined) one.config = one.staged;
     one.staged = undefined;

@@ -22,6 +22,7 @@ export const checkpointKeys = {
   applied: "talos-chatops/last-applied",
   soak: "talos-chatops/soak",
   inactive: "talos-chatops/inactive-changes",
+  installs: "talos-chatops/install-results",
   badChanges: "talos-chatops/bad-changes",
 } as const;
 

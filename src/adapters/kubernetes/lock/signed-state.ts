@@ -2,6 +2,7 @@
 
 import * as z from "zod/mini";
 import { inactiveChangeSchema } from "../../../diff/inactive-schema.ts";
+import { installResultSchema } from "../../../diff/install-schema.ts";
 import type { ClusterSigner, Statement } from "../../../operations/ports/cluster-signer.ts";
 import { badChangeSchema } from "../../../operations/state/bad-change-schema.ts";
 import type { BadChange } from "../../../operations/state/bad-changes.ts";
@@ -18,12 +19,13 @@ import { findNewerVersion, formatVersions, requireKnownFormat } from "../../../s
 import { type Checkpoint, checkpointKeys } from "./checkpoint-store.ts";
 import { readAnnotation } from "./lease.ts";
 
-const signedFields = ["applied", "handled", "soak", "inactive", "badChanges"] as const;
+const signedFields = ["applied", "handled", "soak", "inactive", "installs", "badChanges"] as const;
 type SignedField = (typeof signedFields)[number];
 
 const purposeOf = (field: SignedField): Statement["purpose"] => (field === "badChanges" ? "bad-changes" : "merges");
 
 const badChangesSchema = z.array(badChangeSchema);
+const installsSchema = z.record(z.string(), installResultSchema);
 
 /** Every format version must keep this envelope, so that an older release can tell a newer record from a forged one. */
 export const signedSchema = z.object({
@@ -39,7 +41,7 @@ export const signedSchema = z.object({
  * @param at the current time, in Unix milliseconds
  */
 export function signMergeState(
-  { applied, handled, soak, inactive }: MergeStateChange,
+  { applied, handled, soak, inactive, installs }: MergeStateChange,
   at: number,
   signer: ClusterSigner,
 ) {
@@ -49,6 +51,7 @@ export function signMergeState(
     soak: soak && sign("soak", soak, at, signer),
     inactive:
       inactive && (inactive.length === 0 ? null : sign("inactive", packJournal(JSON.stringify(inactive)), at, signer)),
+    installs: installs && sign("installs", packJournal(JSON.stringify(installs)), at, signer),
   };
 }
 
@@ -68,11 +71,13 @@ function pack(applied: MergeState["applied"]): string {
 export function verifyMergeState(checkpoint: Checkpoint, signer: ClusterSigner): MergeState {
   const packed = readVerifiedText(checkpoint, "applied", signer);
   const packedInactive = readVerifiedText(checkpoint, "inactive", signer);
+  const packedInstalls = readVerifiedText(checkpoint, "installs", signer);
   return {
     applied: readAnnotation(packed && unpackJournal(packed), lastAppliedSchema),
     handled: readAnnotation(readVerifiedText(checkpoint, "handled", signer), handledSchema),
     soak: readAnnotation(readVerifiedText(checkpoint, "soak", signer), soakSchema),
     inactive: readAnnotation(packedInactive && unpackJournal(packedInactive), z.array(inactiveChangeSchema)),
+    installs: readAnnotation(packedInstalls && unpackJournal(packedInstalls), installsSchema),
   };
 }
 

@@ -1,6 +1,7 @@
-/** Explains a gRPC status. Its text may contain secrets, so it is matched but never shown. */
+/** Explains a gRPC status. Its text may contain secrets, so it is only shown if it is the reason for a denial. */
 import { Code, type ConnectError } from "@connectrpc/connect";
 import type { NodeProblem } from "../../../diff/live-nodes.ts";
+import { shorten, singleLine } from "../../../shared/plain-text.ts";
 import {
   type Attempt,
   aboutEndpoint,
@@ -55,6 +56,8 @@ function classifyNodeError({ code }: ConnectError, { node, action }: Attempt): C
   }
 }
 
+const maxReasonLength = 200;
+
 function classifyDenial(error: ConnectError, attempt: Attempt): CallFailure {
   // Only control plane nodes have the client certificate that is needed to forward requests.
   // See Talos v1.13.9, internal/app/apid/service.go and internal/app/apid/pkg/director/director.go.
@@ -66,8 +69,18 @@ function classifyDenial(error: ConnectError, attempt: Attempt): CallFailure {
     });
   }
 
+  const { node, roles, neededRole } = attempt;
   const { lead, message, hint } = missingRole(attempt);
-  return aboutNode({ kind: "credential", message, hint }, { isMissing: true, messageIncludesAction: true, lead });
+  const flags = { isMissing: true, messageIncludesAction: true, lead };
+  if (!roles.includes(neededRole) && !roles.includes("os:admin"))
+    return aboutNode({ kind: "credential", message, hint }, flags);
+
+  // Talos' reasons for a denial name a rule or a resource type, and never quote a config.
+  const reason = shorten(singleLine(error.rawMessage), maxReasonLength);
+  return aboutNode(
+    { kind: "refused", message: `${lead}: Talos refused with "${reason}"`, hint: readNodeLog(node) },
+    flags,
+  );
 }
 
 /** Explains why the endpoint couldn't reach the node, and allows failover to another endpoint. */

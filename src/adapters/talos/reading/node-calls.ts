@@ -35,7 +35,11 @@ export const bootTimeCall: ApiCall<number> = {
 export const securityCall = resourceCall(
   "read the security state",
   { namespace: "runtime", type: "SecurityStates.talos.dev", id: "securitystate" },
-  z.object({ secureBoot: z.optional(z.boolean()), bootedWithUKI: z.optional(z.boolean()) }),
+  z.object({
+    secureBoot: z.optional(z.boolean()),
+    bootedWithUKI: z.optional(z.boolean()),
+    selinuxState: z.optional(z.string()),
+  }),
 );
 
 /** The resource was added in Talos v1.11.0, pkg/machinery/resources/runtime/kernel_cmdline.go. */

@@ -23,7 +23,7 @@ export interface Meta {
  * The META key that makes Talos roll back to the other boot entry if a boot fails.
  * See Talos v1.13.9, internal/app/machined/revert.go.
  */
-export const fallbackKey = 0x06;
+const fallbackKey = 0x06;
 /**
  * The META keys that Talos reserves for users, highest first, because other tools tend to start with the lowest.
  * See Talos v1.13.9, pkg/machinery/meta/constants.go.
@@ -59,8 +59,8 @@ export const metaCall: ApiCall<Meta> = {
 /** Coerces the value to text, because another tool's value can be binary. */
 const keySchema = z.object({ value: z.coerce.string() });
 
-/** Serializes an install record for META, without `isDamaged`. Throws if the record couldn't be parsed again. */
-export function formatInstallRecord({ isDamaged: _, ...record }: InstallRecord): string {
+/** Serializes the stored fields of an install record. Throws if the record couldn't be parsed again. */
+export function formatInstallRecord({ isDamaged: _damaged, hasFailed: _failed, ...record }: InstallRecord): string {
   return recordPrefix + toVersionedJson("install record", installSchema.parse(record));
 }
 

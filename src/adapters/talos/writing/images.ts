@@ -2,7 +2,7 @@
 
 import { Code, createClient } from "@connectrpc/connect";
 import type { Node } from "../../../desired/cluster/cluster.ts";
-import type { NodeControl, PullOptions } from "../../../operations/ports/node-control.ts";
+import type { NodeControl } from "../../../operations/ports/node-control.ts";
 import { type ErrorCode, failedCall, UserError } from "../../../shared/errors.ts";
 import { NodeOutput } from "../../../shared/node-output.ts";
 import { hasFeature } from "../../../talos/releases.ts";
@@ -11,14 +11,14 @@ import { ContainerDriver, ContainerdNamespace } from "../proto/common/common_pb.
 import { ImageService } from "../proto/machine/image_pb.ts";
 import { LifecycleService } from "../proto/machine/lifecycle_pb.ts";
 import { MachineService } from "../proto/machine/machine_pb.ts";
-import { versionCall } from "../reading/node-calls.ts";
+import { securityCall, versionCall } from "../reading/node-calls.ts";
 import type { ControlCall, Execute } from "./execute.ts";
 import { explainNodeError, notInstalled, type TalosRefusal } from "./execute.ts";
 import { createPullMeter } from "./image-progress.ts";
 
 type Images = Pick<NodeControl, "pullImage" | "installImage">;
 
-type Store = NonNullable<PullOptions["store"]>;
+type Store = keyof typeof stores;
 
 /**
  * The containerd image stores, named as in talosctl. An install must use the store that its image was pulled into.
@@ -27,25 +27,34 @@ type Store = NonNullable<PullOptions["store"]>;
 const stores = {
   cri: { driver: ContainerDriver.CRI, namespace: ContainerdNamespace.NS_CRI },
   system: { driver: ContainerDriver.CRI, namespace: ContainerdNamespace.NS_SYSTEM },
-} as const satisfies Readonly<Record<Store, object>>;
+  inmem: { driver: ContainerDriver.CONTAINERD, namespace: ContainerdNamespace.NS_SYSTEM },
+} as const;
 
 /**
  * Creates the calls that pull and install images. Before Talos 1.13, a pull uses the older API and an install fails.
  */
 export function createImages({ execute, workMs }: { readonly execute: Execute; readonly workMs: number }): Images {
   const hasInstallApi = async (node: Node, signal: AbortSignal) => {
-    const { version } = await execute(node, { ...versionCall, roles: ["os:reader", "os:operator"] }, { signal });
+    const { version } = await execute(node, { ...versionCall, roles: readerRoles }, { signal });
     return hasFeature(version, "install-api");
+  };
+
+  // With SELinux enforcing, an installer can only run in Talos' own containerd, which keeps its images in memory.
+  // See `ValidateUpgradeContainerd` in Talos v1.15.0, internal/app/lifecycle/lifecycle.go.
+  const installerStore = async (node: Node, signal: AbortSignal): Promise<Store> => {
+    const { selinuxState } = await execute(node, { ...securityCall, roles: readerRoles }, { signal });
+    return selinuxState === "enabled, enforcing" ? "inmem" : "system";
   };
 
   return {
     // A pull is safe to retry.
-    pullImage: async (node, image, { signal, onProgress, store = "system" }) => {
-      const legacy = { ...legacyPull(image, store), limitMs: workMs };
+    pullImage: async (node, image, { signal, onProgress, store = "installer" }) => {
+      const legacy = { ...legacyPull(image, store === "cri" ? "cri" : "system"), limitMs: workMs };
       execute.requireRole(node, legacy);
       if (!(await hasInstallApi(node, signal))) return execute(node, legacy, { signal });
 
-      const modern = { ...modernPull(image, store, onProgress), limitMs: workMs };
+      const instance = store === "installer" ? await installerStore(node, signal) : store;
+      const modern = { ...modernPull(image, instance, onProgress), limitMs: workMs };
       try {
         return await execute(node, modern, { signal });
       } catch (error) {
@@ -54,13 +63,14 @@ export function createImages({ execute, workMs }: { readonly execute: Execute; r
       }
     },
     installImage: async (node, image, { signal }) => {
-      const call = { ...install(node, image), limitMs: workMs };
-      execute.requireRole(node, call);
+      execute.requireRole(node, installAccess);
       if (!(await hasInstallApi(node, signal))) throw needsLaterTalos(node);
-      await execute(node, call, { signal });
+      await execute(node, { ...install(node, image, await installerStore(node, signal)), limitMs: workMs }, { signal });
     },
   };
 }
+
+const readerRoles = ["os:reader", "os:operator"];
 
 const isUnsupported = (error: unknown): boolean => error instanceof UserError && error.code === "operation_unsupported";
 
@@ -174,7 +184,7 @@ const installRefusals: readonly TalosRefusal[] = [
     message: "is busy with another installation",
     hint: "Wait until the node has finished, then try again.",
   },
-  notInstalled,
+  { ...notInstalled, text: /container mode|not installed/ },
   {
     code: Code.Internal,
     text: /not found/i,
@@ -184,13 +194,14 @@ const installRefusals: readonly TalosRefusal[] = [
   },
 ];
 
+const installAccess = { action: "install the image", roles: ["os:admin"] };
+
 /** Creates the install call. Never retried, because the installer may keep running after a disconnect. */
-const install = (node: Node, image: string): ControlCall<void> => ({
-  action: "install the image",
-  roles: ["os:admin"],
+const install = (node: Node, image: string, store: Store): ControlCall<void> => ({
+  ...installAccess,
   once: true,
   run: async (transport, options) => {
-    const request = { containerd: stores.system, source: { imageName: image } };
+    const request = { containerd: stores[store], source: { imageName: image } };
     let exitCode: number | undefined;
     let output = "";
     try {
@@ -216,13 +227,14 @@ const missingResult = (action: string): UserError =>
 
 /**
  * The meaning of the installer's exit codes. Before 1.14, installers exit with 1 for every failure.
- * See Talos v1.14.0-rc.1, pkg/machinery/constants/constants.go, and v1.13.9, cmd/installer/cmd/installer/root.go.
+ * Up to 5, the installer hasn't written anything.
+ * See Talos v1.15.0, pkg/machinery/constants/constants.go, and v1.13.14, cmd/installer/cmd/installer/root.go.
  */
 const exitCodes: Readonly<Record<number, readonly [code: ErrorCode, meaning: string]>> = {
   2: ["operation_refused", "invalid input"],
   3: ["operation_refused", "unsupported machine"],
   4: ["operation_refused", "incompatible with the running version or the node's state"],
-  5: ["node_failed", "missing dependency"],
+  5: ["operation_refused", "missing dependency"],
   6: ["node_failed", "disk read or write failed"],
   7: ["node_failed", "writing the system or its boot entry failed"],
 };

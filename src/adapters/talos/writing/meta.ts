@@ -9,13 +9,11 @@ import type { NodeControl } from "../../../operations/ports/node-control.ts";
 import { failedCall, type UserError } from "../../../shared/errors.ts";
 import { requireKnownFormat } from "../../../shared/stored-format.ts";
 import { MachineService } from "../proto/machine/machine_pb.ts";
-import { fallbackKey, formatInstallRecord, metaCall } from "../reading/read-meta.ts";
+import { formatInstallRecord, metaCall } from "../reading/read-meta.ts";
 import { type ControlCall, type Execute, notInstalled } from "./execute.ts";
 
-/** Creates the calls that write the install record and the boot fallback to the node's META partition. */
-export function createMeta(
-  execute: Execute,
-): Pick<NodeControl, "recordInstall" | "removeInstallRecord" | "setFallback"> {
+/** Creates the calls that write the install record to the node's META partition. */
+export function createMeta(execute: Execute): Pick<NodeControl, "recordInstall" | "removeInstallRecord"> {
   return {
     recordInstall: async (node, record, abortable) => {
       const { recordKey, newerFormat } = await execute(node, { ...metaCall, roles: ["os:admin"] }, abortable);
@@ -31,10 +29,6 @@ export function createMeta(
 
       await execute(node, deleteKey("delete the install record", recordKey), abortable);
     },
-    // Any non-empty value enables the fallback to the other boot entry. Talos only logs the value itself.
-    // See Talos v1.13.9, internal/app/machined/revert.go.
-    setFallback: (node, isOn, abortable) =>
-      execute(node, writeKey("set the boot fallback", fallbackKey, isOn ? "previous" : ""), abortable),
   };
 }
 

@@ -28,6 +28,7 @@ import type { KeptSnapshot, SnapshotChecks, SnapshotSource, SnapshotStore } from
 import type { Deliveries } from "../../rules/interrupted-change.ts";
 import type { Conflict } from "../../rules/last-applied.ts";
 import type { TaskKind, TimeEstimate } from "../../state/estimate-time.ts";
+import type { SaveInstallResult } from "../../state/install-results.ts";
 import type { ObjectChange } from "../../state/object-change.ts";
 import type { OperationProgress, Reason, SuggestedChange } from "../../state/operation.ts";
 import type { JournalApproval, OperationRecord } from "../../state/operation-record.ts";
@@ -101,6 +102,7 @@ export interface WriteAccess {
   readonly openHelmfile: () => Promise<Helmfile>;
   readonly lock: ClusterLock;
   readonly snapshots: SnapshotStore;
+  readonly saveInstallResult: SaveInstallResult;
 }
 
 export interface PreparePorts extends Omit<PlanPorts, "openAccess" | "mayBeRendered" | "allowNodes"> {

@@ -44,6 +44,18 @@ describe("classifyFailure() of an endpoint's status", () => {
   });
 
   test.each([
+    { roles: ["os:admin"], neededRole: "os:admin" },
+    { roles: ["os:admin"], neededRole: "os:reader" },
+    { roles: ["os:operator"], neededRole: "os:operator" },
+  ])("classifyFailure() quotes why Talos denies $neededRole's call to $roles", (access) => {
+    const reason = "meta key is not writeable via the API";
+
+    const { problem } = classifyFailure(status(Code.PermissionDenied, reason), { ...attempt, ...access });
+
+    expect(problem).toMatchObject({ kind: "refused", message: expect.stringContaining(reason) });
+  });
+
+  test.each([
     { text: "dial tcp 192.168.5.202:50000: connect: connection refused", kind: "rebooting" },
     { text: "error reading from server: EOF", kind: "rebooting" },
     { text: "read tcp 192.168.5.201:1->192.168.5.202:50000: read: connection reset by peer", kind: "rebooting" },
