@@ -3795,7 +3795,7 @@ var init_maintenance_commands = __esm({
         args: [node],
         flags: [...drainFlags, exclude, dryRun, acceptDowntime, allow, withoutLock],
         summary: "roll a node back to its previous Talos version",
-        description: "Drains the node, switches to the other boot entry, reboots and waits for it.",
+        description: "Drains the node, switches to the other boot entry, reboots and waits for it. A rollback has no fallback, so it requires `--allow lose-fallback` unless that entry is known to have booted.",
         examples: [{ line: "rollback talos-m02", does: "undo the last upgrade" }]
       },
       "etcd snapshot": {
@@ -4275,7 +4275,7 @@ var init_consents = __esm({
       "failing-checks": "The operation doesn't wait for the check failures that its plan lists, and skips the check Jobs. This can lose data if one of them protects storage that the storage rule doesn't know. Any other failure pauses the operation, without a rollback.",
       "last-copy": "A node goes down or is wiped although it may have the last healthy copy of the volumes that the plan lists. Those volumes become unavailable, and their data can be lost. Your own checks of that storage are skipped.",
       "no-hooks": "Your Jobs before and after the operation don't run. The cluster isn't prepared for the operation, and isn't cleaned up afterwards.",
-      "lose-fallback": "The install overwrites the node's last working Talos version. If the new version fails, you need console access to recover.",
+      "lose-fallback": "The node boots a Talos version that isn't known to work, without a working fallback. If that version fails, you need console access to recover.",
       "manifest-delete": "Kubernetes objects that are no longer in any bootstrap manifest are deleted, along with everything they contain.",
       "manifest-overwrite": "A bootstrap manifest overwrites fields set by another manager, such as Flux, Helm or kubectl."
     };
@@ -47169,8 +47169,8 @@ var imageCodes = {
     isSurprise: false,
     areas: [],
     severity: "error",
-    when: "the node hasn't been ready since its last upgrade, and an install would delete the previous Talos version",
-    fix: "Run `rollback` first, or add `--allow lose-fallback`."
+    when: "the node may boot an untested Talos without a fallback: in a rollback to an unrecorded boot entry, after a failed installer, or in an install before the last upgrade has been ready",
+    fix: "Follow the hint, or add `--allow lose-fallback` if you can reach the node's console."
   },
   secure_boot_installer: {
     isSurprise: false,
