@@ -1,4 +1,4 @@
-/** Builds and signs an X.509 v3 certificate. Subject keys are Ed25519. The issuer's key can also be EC or RSA. */
+/** Builds and signs an X.509 v3 certificate. The issuer's key can be Ed25519, EC, RSA or ML-DSA. */
 import { createHash, type KeyObject, randomBytes, sign } from "node:crypto";
 import { isIP, isIPv4 } from "node:net";
 import {
@@ -41,11 +41,13 @@ export interface CertificateDescription {
   readonly alternativeNames: readonly string[];
 }
 
-/** Signature algorithms by type of key: Ed25519 (RFC 8410), ECDSA and RSA with SHA-256 (RFC 5758, RFC 4055). */
+/** Signature algorithms by type of key: Ed25519, ECDSA and RSA with SHA-256, ML-DSA (RFC 8410, 5758, 4055, 9881). */
 const signatures: Readonly<Record<string, { readonly algorithm: Buffer; readonly hash: string | null }>> = {
   ed25519: { algorithm: sequence(objectIdentifier("1.3.101.112")), hash: null },
   ec: { algorithm: sequence(objectIdentifier("1.2.840.10045.4.3.2")), hash: "sha256" },
   rsa: { algorithm: sequence(objectIdentifier("1.2.840.113549.1.1.11"), Buffer.from([0x05, 0x00])), hash: "sha256" },
+  "ml-dsa-65": { algorithm: sequence(objectIdentifier("2.16.840.1.101.3.4.3.18")), hash: null },
+  "ml-dsa-87": { algorithm: sequence(objectIdentifier("2.16.840.1.101.3.4.3.19")), hash: null },
 };
 const serverUsage = objectIdentifier("1.3.6.1.5.5.7.3.1");
 const clientUsage = objectIdentifier("1.3.6.1.5.5.7.3.2");

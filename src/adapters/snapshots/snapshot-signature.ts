@@ -12,8 +12,8 @@ import { formatVersions } from "../../shared/stored-format.ts";
 import { parseFileName } from "./parse-file-name.ts";
 
 export const signatureSuffix = ".sig";
-/** The size limit for a signature file, which is enough for an RSA certificate. */
-const maxSignatureBytes = 16_384;
+/** The size limit for a signature file, which is twice what the largest key type, ML-DSA-87, needs. */
+const maxSignatureBytes = 32_768;
 const currentVersion = formatVersions["snapshot signature"];
 
 export interface FileFacts extends Pick<StoredFile, "name" | "bytes"> {

@@ -67,7 +67,7 @@ function endpointFailure(
 
 function problemOfCode(code: string): NodeProblem | undefined {
   if (isUnknownAuthority(code)) return foreignCertificate;
-  return isRejectedCertificate(code) ? refusedCertificate : problemsByCode[code];
+  return problemsByCode[code] ?? (isRejectedCertificate(code) ? refusedCertificate : undefined);
 }
 
 /** Detects a server that doesn't speak gRPC. */
@@ -110,6 +110,12 @@ const problemsByCode: Readonly<Record<string, NodeProblem>> = {
   ERR_TLS_CERT_ALTNAME_INVALID: credential(
     "has a certificate that isn't valid for this address",
     "Add the address to machine.certSANs, or use an address from the certificate.",
+  ),
+  // Go 1.27 accepts certificates from an ML-DSA CA, but leaves ML-DSA out of `signature_algorithms_cert`, so OpenSSL
+  // sends none. See Go 1.27.5, src/crypto/tls/common.go (`isDisabledSignatureAlgorithm`).
+  ERR_SSL_TLSV13_ALERT_CERTIFICATE_REQUIRED: credential(
+    "doesn't offer the signature algorithm of the client certificate, so Node.js sent none",
+    "talos-chatops can't connect to a cluster whose Talos CA is post-quantum (talosctl's --with-pqc). Use talosctl for this cluster, or rotate to an ECDSA CA.",
   ),
   CERT_HAS_EXPIRED: credential("has an expired certificate", compareClocks),
   CERT_NOT_YET_VALID: credential("has a certificate that is not valid yet", compareClocks),

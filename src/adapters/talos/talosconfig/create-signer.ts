@@ -73,7 +73,7 @@ function encode({ purpose, at, fields }: Statement): Buffer {
   return Buffer.from(JSON.stringify(["talos-chatops", purpose, at, ...fields]));
 }
 
-/** Chooses the hash for a key. Ed25519 has its own hash. */
+/** Chooses the hash for a key. Ed25519 and ML-DSA have their own, and refuse any other. */
 function hashFor({ asymmetricKeyType }: KeyObject): string | undefined {
-  return asymmetricKeyType === "ed25519" ? undefined : "sha256";
+  return asymmetricKeyType === "ed25519" || asymmetricKeyType?.startsWith("ml-dsa-") ? undefined : "sha256";
 }

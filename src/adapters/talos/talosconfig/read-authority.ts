@@ -10,12 +10,20 @@ export interface TalosAuthority {
   readonly keyType: keyof typeof signatureAlgorithms;
 }
 
-/** How each type of key signs: Ed25519 (RFC 8410), and ECDSA and RSA with SHA-256 (RFC 5758, RFC 4055). */
+/**
+ * How each type of key signs: Ed25519 (RFC 8410), ECDSA and RSA with SHA-256 (RFC 5758, RFC 4055), and ML-DSA
+ * (RFC 9881), which `talosctl gen secrets --with-pqc` creates.
+ */
 export const signatureAlgorithms = {
   ed25519: { identifier: sequence(objectIdentifier("1.3.101.112")), hash: undefined },
   ec: { identifier: sequence(objectIdentifier("1.2.840.10045.4.3.2")), hash: "sha256" },
   rsa: { identifier: sequence(objectIdentifier("1.2.840.113549.1.1.11"), tlv(0x05)), hash: "sha256" },
+  "ml-dsa-44": { identifier: sequence(objectIdentifier("2.16.840.1.101.3.4.3.17")), hash: undefined },
+  "ml-dsa-65": { identifier: sequence(objectIdentifier("2.16.840.1.101.3.4.3.18")), hash: undefined },
+  "ml-dsa-87": { identifier: sequence(objectIdentifier("2.16.840.1.101.3.4.3.19")), hash: undefined },
 } as const;
+
+const canSign = (keyType: string): keyType is TalosAuthority["keyType"] => Object.hasOwn(signatureAlgorithms, keyType);
 
 /**
  * Parses a CA whose certificate and key are PEM in base64. `node` is only used in messages, which never quote a value.
@@ -37,9 +45,9 @@ export function readAuthority(
   }
 
   const privateKey = parsePem(key, (pem) => createPrivateKey(fixKeyLabel(pem)));
-  const keyType = privateKey?.asymmetricKeyType;
-  const canSign = keyType === "ed25519" || keyType === "ec" || keyType === "rsa";
-  if (privateKey === undefined || !canSign) throw unusable("machine.ca.key isn't an Ed25519, ECDSA or RSA key");
+  const keyType = privateKey?.asymmetricKeyType ?? "";
+  if (privateKey === undefined || !canSign(keyType))
+    throw unusable("machine.ca.key isn't an Ed25519, ECDSA, RSA or ML-DSA key");
   if (!certificate.checkPrivateKey(privateKey)) throw unusable("machine.ca.key doesn't belong to machine.ca.crt");
 
   return { certificate, key: privateKey, keyType };

@@ -1,9 +1,10 @@
 /** Signs a client certificate with the Talos CA, without a node. Node.js can read X.509, but can't write it. */
-import { generateKeyPairSync, type KeyObject, randomBytes, sign, X509Certificate } from "node:crypto";
+import { createPublicKey, generateKeyPairSync, type KeyObject, randomBytes, sign, X509Certificate } from "node:crypto";
 import {
   bitString,
   boolean,
   explicit,
+  implicit,
   integer,
   objectIdentifier,
   octetString,
@@ -33,13 +34,13 @@ interface ClientRequest {
 const backdateMs = 5 * 60_000;
 
 /**
- * Creates an Ed25519 key and its client certificate (RFC 5280, section 4.1).
+ * Creates a key and its client certificate (RFC 5280, section 4.1).
  *
  * The certificate expires no later than the CA, because nodes would reject it afterward. The roles and key usages match
  * those that Talos issues. See Talos v1.13.9, pkg/machinery/config/generate/secrets/ca.go.
  */
 export function signCertificate(authority: TalosAuthority, { roles, hours, now }: ClientRequest): SignedClient {
-  const { publicKey, privateKey } = generateKeyPairSync("ed25519");
+  const { publicKey, key } = createClientKeys(authority);
   const { identifier, hash } = signatureAlgorithms[authority.keyType];
   const endsAt = Math.min(now.getTime() + hours * 3_600_000, authority.certificate.validToDate.getTime());
 
@@ -53,7 +54,21 @@ export function signCertificate(authority: TalosAuthority, { roles, hours, now }
   const body = sequence(version3, serialNumber, identifier, issuer, validity, subject, publicKeyInfo, extensions);
 
   const certificate = new X509Certificate(sequence(body, identifier, bitString(sign(hash, body, authority.key))));
-  return { certificate: certificate.toString(), key: toPem(privateKey), expires: certificate.validToDate };
+  return { certificate: certificate.toString(), key, expires: certificate.validToDate };
+}
+
+/** Creates a key, as PEM. It is Ed25519 unless the CA is post-quantum: a classic client key would undo that protection. */
+function createClientKeys({ keyType }: TalosAuthority): { readonly publicKey: KeyObject; readonly key: string } {
+  if (!keyType.startsWith("ml-dsa-")) {
+    const { publicKey, privateKey } = generateKeyPairSync("ed25519");
+    return { publicKey, key: privateKey.export({ type: "pkcs8", format: "pem" }).toString() };
+  }
+
+  // Go only reads an ML-DSA key that is a bare seed (RFC 9881, section 6), but Node.js 24 exports the expanded key too.
+  const seed = implicit(0, randomBytes(32));
+  const der = sequence(integer(Buffer.from([0])), signatureAlgorithms[keyType].identifier, octetString(seed));
+  const key = `-----BEGIN PRIVATE KEY-----\n${der.toString("base64").replace(/.{64}/, "$&\n")}\n-----END PRIVATE KEY-----\n`;
+  return { publicKey: createPublicKey(key), key };
 }
 
 /** Returns the subject as it is encoded, because Go compares it with the issuer byte for byte. */
@@ -77,5 +92,3 @@ const clientAuthentication = objectIdentifier("1.3.6.1.5.5.7.3.2");
 const keyUsage = sequence(objectIdentifier("2.5.29.15"), boolean(true), octetString(digitalSignature));
 const extendedKeyUsage = sequence(objectIdentifier("2.5.29.37"), octetString(sequence(clientAuthentication)));
 const clientExtensions = sequence(keyUsage, extendedKeyUsage);
-
-const toPem = (key: KeyObject): string => key.export({ type: "pkcs8", format: "pem" }).toString();

@@ -189,3 +189,9 @@ test("classifyFailure() never quotes the node", () => {
   const texts = codes.map((code) => JSON.stringify(classifyFailure(status(code), attempt)));
   expect([...texts, JSON.stringify(classifyFailure(dialling("EPROTO"), attempt))].join()).not.toContain("secret-text");
 });
+
+test("classifyFailure() doesn't advise a renewal if Node.js has withheld the client certificate", () => {
+  const { problem } = classifyFailure(dialling("ERR_SSL_TLSV13_ALERT_CERTIFICATE_REQUIRED"), attempt);
+
+  expect(problem.hint).toContain("post-quantum");
+});

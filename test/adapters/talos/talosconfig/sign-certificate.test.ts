@@ -1,6 +1,7 @@
-import { X509Certificate } from "node:crypto";
+import { generateKeyPairSync, X509Certificate } from "node:crypto";
 import { describe, expect, test } from "vitest";
 import { createAuthority } from "../../../../simulators/certificates/authority.ts";
+import { buildCertificate } from "../../../../simulators/certificates/certificate.ts";
 import { signJournal, verifyJournal } from "../../../../src/adapters/kubernetes/lock/signed-journal.ts";
 import { signMergeState, verifyMergeState } from "../../../../src/adapters/kubernetes/lock/signed-state.ts";
 import { checkSignatures, signSnapshot } from "../../../../src/adapters/snapshots/snapshot-signature.ts";
@@ -36,8 +37,44 @@ describe("signCertificate()", () => {
 });
 
 test.each([
+  { caKeys: generateKeyPairSync("ec", { namedCurve: "P-384" }), clientType: "ed25519" },
+  { caKeys: generateKeyPairSync("ml-dsa-65"), clientType: "ml-dsa-65" },
+  { caKeys: generateKeyPairSync("ml-dsa-87"), clientType: "ml-dsa-87" },
+])("a CA of Talos 1.15 issues a $clientType key that can sign a snapshot", async ({ caKeys, clientType }) => {
+  const subject = { organizations: ["talos"] };
+  const validity = { notBefore: now, notAfter: new Date("2060-01-01") };
+  const own = { subject, issuer: subject, publicKey: caKeys.publicKey, signer: caKeys, alternativeNames: [] };
+  const authorities = new X509Certificate(buildCertificate({ ...own, ...validity, role: "authority" })).toString();
+  const key = caKeys.privateKey.export({ type: "pkcs8", format: "pem" }).toString();
+  const ca = readAuthority({ crt: btoa(authorities), key: btoa(key) }, { node: "m1", now });
+  const issue = () => ({ ...signCertificate(ca, { roles: ["os:admin"], hours: 24, now }), authorities });
+  const [client, other] = [issue(), issue()];
+
+  const name = "main-20260601T120000Z.db";
+  const signature = signSnapshot(
+    { name, bytes: 1, hash: "abc" },
+    createSigner(() => client),
+  );
+  const read = async function* () {
+    yield Buffer.from(signature);
+  };
+  const file = { name, bytes: 1, location: name, read, remove: async () => undefined };
+  const checked = await checkSignatures(
+    file,
+    [file],
+    createSigner(() => other),
+    { signal: new AbortController().signal },
+  );
+
+  expect(new X509Certificate(client.certificate).publicKey.asymmetricKeyType).toBe(clientType);
+  expect(checked.signedHash).toBe("abc");
+  // talosctl can't read an ML-DSA key that has more than its seed.
+  expect(client.key.length).toBeLessThan(200);
+});
+
+test.each([
   { reason: "machine.ca.crt isn't a certificate", change: { crt: undefined } },
-  { reason: "machine.ca.key isn't an Ed25519, ECDSA or RSA key", change: { key: btoa("a secret") } },
+  { reason: "machine.ca.key isn't an Ed25519, ECDSA, RSA or ML-DSA key", change: { key: btoa("a secret") } },
   { reason: "machine.ca.key doesn't belong to machine.ca.crt", change: { key: btoa(createAuthority().talosKey) } },
   { reason: "machine.ca.crt expired on 2060-01-01", at: new Date("2060-01-02") },
 ])("readAuthority() refuses if $reason", ({ reason, change, at = now }) => {
