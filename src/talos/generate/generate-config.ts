@@ -226,11 +226,12 @@ function etcdDocuments({ etcd }: SecretsBundle): readonly MapData[] {
 function controlPlaneDocuments(input: GeneratorInput): readonly MapData[] {
   const { bundle, additionalSans: certExtraSANs = [] } = input;
   const conditions = ["/livez", "/readyz", "/healthz"].map((path) => ({ path }));
-  // Talos 1.14 declares the AES-CBC key as secretbox too.
-  // See Talos v1.14.0-rc.1, pkg/machinery/config/generate/kubernetes.go.
-  const providers = Object.entries({ key2: bundle.secretbox, key1: bundle.aescbc }).flatMap(([name, secret]) =>
-    secret ? [{ secretbox: { keys: [{ name, secret }] } }] : [],
-  );
+  // The provider and the key's name are part of every stored Secret, so both must match those of the root document.
+  // See Talos v1.15.0, pkg/machinery/config/generate/kubernetes.go.
+  const providers = [
+    { provider: "secretbox", name: "key2", secret: bundle.secretbox },
+    { provider: "aescbc", name: "key1", secret: bundle.aescbc },
+  ].flatMap(({ provider, name, secret }) => (secret ? [{ [provider]: { keys: [{ name, secret }] } }] : []));
 
   return [
     { kind: "KubeAggregatorCAConfig", ...issuingCA(bundle.aggregator) },
@@ -252,6 +253,8 @@ function controlPlaneDocuments(input: GeneratorInput): readonly MapData[] {
     { kind: "KubeControllerManagerConfig", image: image("kube-controller-manager", input) },
     { kind: "KubeSchedulerConfig", image: image("kube-scheduler", input), config: {} },
     { kind: "KubeProxyConfig", image: image("kube-proxy", input), config: {} },
+    // `healthzPort` is a default from the contract 1.16 on. talosctl 1.15 only writes it without `--talos-version`.
+    // See Talos v1.15.0, pkg/machinery/config/contract.go (`FlannelHealthzEnabledByDefault`).
     { kind: "KubeFlannelCNIConfig", backendType: "vxlan", backendPort: 4789 },
     { kind: "KubeCoreDNSConfig", enabled: true },
   ];

@@ -91,6 +91,14 @@ describe("config.generate", () => {
     );
   });
 
+  test.each(["1.14", "1.15"])("keeps the provider of an AES-CBC key for Talos %s", async (version) => {
+    const secrets = bundle.replace("secretboxencryptionsecret", "aescbcencryptionsecret");
+    const documents = await render(version, "controlplane", secrets);
+
+    const { config } = documents.find(({ kind }) => kind === "KubeEtcdEncryptionConfig");
+    expect(config.resources[0].providers).toMatchObject([{ aescbc: { keys: [{ name: "key1" }] } }]);
+  });
+
   test.each(["1.3", "1.99", "2.0", "latest"])("refuses Talos %s", async (version) => {
     await expect(render(version, "worker")).rejects.toMatchObject({ code: "config_invalid" });
   });
