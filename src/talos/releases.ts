@@ -257,8 +257,12 @@ const table = [
         "patch-repeats-documents",
       ],
       5: [
-        /** A patch keeps the selectors that it omits. */
-        "patch-keeps-selectors",
+        /** A patch keeps the selectors and sizes that it omits. See Talos v1.14.5, pkg/machinery/config/merge/merge.go. */
+        "patch-keeps-omitted",
+      ],
+      8: [
+        /** An `EtcFileConfig` can write in `iscsi/` and `nvme/`, except for the node's identity. */
+        "storage-etc-files",
       ],
     },
   },
@@ -282,8 +286,10 @@ const table = [
         "trustd-key-usage",
         /** A bond can have a primary link, and Talos warns of `primaryReselect` without one. */
         "bond-primary",
-        /** A patch keeps the sizes that it omits, and a percentage replaces a size in bytes. */
-        "patch-keeps-sizes",
+        /** A percentage in a patch replaces a size in bytes. See Talos v1.15.0, pkg/machinery/config/types/meta/size.go. */
+        "patch-replaces-sizes",
+        /** Talos refuses an extension's mount path unless it is clean, absolute, and apart from the other ones. */
+        "checks-mount-paths",
         /** A user volume that is a whole disk can have `grow`. */
         "grows-disk-volumes",
         /** A user volume can be a tmpfs. See Talos v1.15.0, pkg/machinery/config/types/block/user_volume_config.go. */

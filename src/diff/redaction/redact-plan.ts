@@ -147,8 +147,8 @@ function redactPath({ kind, path }: Pick<Change, "kind" | "path">, id: DocumentI
   return path.map((step, index) => {
     if (typeof step === "number") return step;
     const isLive = kind === "removed" && index === path.length - 1;
-    if (isLive) return redactLiveKey(step, secrets);
-    return redactKey(step, path.slice(0, index).reduce(placeBelow, documentPlace(id)), secrets);
+    const place = path.slice(0, index).reduce(placeBelow, documentPlace(id));
+    return isLive ? redactLiveKey(step, place, secrets) : redactKey(step, place, secrets);
   });
 }
 

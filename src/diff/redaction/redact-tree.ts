@@ -7,7 +7,7 @@ import type { DocumentDiff } from "../node-diff.ts";
 import { documentPlace, isInProgram, type Place, placeBelow } from "./classify-path.ts";
 import { findCertainShapes } from "./find-shapes.ts";
 import type { KnownSecrets } from "./known-secrets.ts";
-import { asOld, replaceRanges, scalarText, showUnknown } from "./placeholders.ts";
+import { asOld, placeholder, replaceRanges, scalarText, showUnknown } from "./placeholders.ts";
 import { redactLive } from "./redact-live.ts";
 import { redactUnknown } from "./redact-unknown.ts";
 import { redactWritten } from "./redact-written.ts";
@@ -47,7 +47,7 @@ export function redactLiveTree(root: MapNode, document: DocumentDiff, secrets: K
 
     return toMap(live, (key, value) => {
       const desiredValue = desired?.kind === "map" ? desired.entries.get(key) : undefined;
-      const redactedKey = desiredValue ? redactKey(key, place, secrets) : asOld(redactLiveKey(key, secrets));
+      const redactedKey = desiredValue ? redactKey(key, place, secrets) : asOld(redactLiveKey(key, place, secrets));
       // The kind identifies the document, so it is shown even if Git has no such document.
       if (path.length === 0 && key === "kind") return [key, redactDesired(value, placeBelow(place, key), secrets)];
       return [redactedKey, redact(value, desiredValue, placeBelow(place, key), [...path, key])];
@@ -106,12 +106,14 @@ export function toMap(
 
 /** Redacts a key of the map at `place`. Users choose the keys of registries, labels, pods and unknown kinds. */
 export function redactKey(key: string, place: Place, secrets: KnownSecrets): SafeText {
+  if (place.field?.hidesKeys && !secrets.sources.hasConfigs) return placeholder() as SafeText;
   // A reviewer has to see what a manifest, file or pod does, so a key there isn't hidden for merely looking random.
   if (isInProgram(place)) return replaceRanges(key, [...findCertainShapes(key), ...secrets.find(key)]) as SafeText;
   return secrets.replace(key, "setting") as SafeText;
 }
 
 /** Redacts a key that only the node has. A secret in it stays hidden, even if a pull request has guessed it. */
-export function redactLiveKey(key: string, secrets: KnownSecrets): SafeText {
+export function redactLiveKey(key: string, place: Place, secrets: KnownSecrets): SafeText {
+  if (place.field?.hidesKeys && !secrets.sources.trustedTexts.has(key)) return placeholder() as SafeText;
   return secrets.forLive.replace(key, "setting") as SafeText;
 }

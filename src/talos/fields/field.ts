@@ -33,6 +33,8 @@ interface Marks {
   readonly kept?: true;
   /** How this field and everything below it is redacted. */
   readonly shown?: Visibility;
+  /** The keys of this map may be confidential, so a key is only shown if it is written in Git. */
+  readonly hidesKeys?: true;
   /** The text that Go decodes to the zero value, which is equivalent to omitting the field. */
   readonly zero?: string;
   /** The field is a pointer, but `false` or `{}` has no effect. Talos' config generator writes some such values. */
@@ -116,6 +118,8 @@ export const pointer = (spec: FieldSpec) => mark(spec, { pointer: true });
 export const kept = (spec: FieldSpec) => mark(spec, { kept: true });
 /** Sets how a field and everything below it is redacted. */
 export const shown = (visibility: Visibility, spec: FieldSpec) => mark(spec, { shown: visibility });
+/** Marks a map whose keys are redacted unless Git has them. */
+export const hidesKeys = (spec: FieldSpec) => mark(spec, { hidesKeys: true });
 /** Sets the text that Go reads as the field's zero value. */
 export const zero = (text: string, spec: FieldSpec) => mark(spec, { zero: text });
 /** Marks a pointer that has no effect while it is `false` or `{}`. */

@@ -162,6 +162,7 @@ export const kubernetesFields = {
       extraArgs: shown("arguments", list("string")),
       kubeNetworkPoliciesEnabled: pointer("bool"),
       kubeNetworkPoliciesArgs: since("1.15", shown("arguments", list("string"))),
+      healthzPort: since("1.15", uint16),
     }),
   ),
   KubeInlineManifestConfig: since("1.14", object({ name: requiredString, manifest: shown("text", kept("string")) })),

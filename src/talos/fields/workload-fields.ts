@@ -1,5 +1,6 @@
 /** The schemas for containers and VMs that Talos runs without Kubernetes. field.ts explains the builders. */
 import {
+  hidesKeys,
   int,
   kept,
   list,
@@ -32,12 +33,14 @@ const containerMount = object({
 
 const containerDevice = object({ rawVolume: pointer(object({ name: requiredString, destination: requiredString })) });
 
+const seccompProfile = object({ type: "string", localhostProfile: "string" });
+
 const containerSecurity = object({
   profile: oneOf("restricted", "privileged"),
   capabilities: pointer(object({ add: list("string"), drop: list("string") })),
   machinedAccess: "bool",
+  seccompProfile: since("1.15", merged("replace", shorthand("type", pointer(seccompProfile)))),
   readOnlyRootFS: since("1.15", pointer("bool")),
-  seccompProfile: since("1.15", shorthand("type", pointer(object({ type: "string", localhostProfile: "string" })))),
 });
 
 const containerLimits = object({
@@ -68,7 +71,7 @@ const healthCheck = object({
 
 const containerLifecycle = object({
   dependsOn: pointer(containerDependsOn),
-  healthCheck: pointer(healthCheck),
+  healthCheck: merged("replace", pointer(healthCheck)),
   stopTimeout: pointer("duration"),
   restart: pointer(
     object({ policy: "string", maxRetries: pointer("int"), delay: pointer("duration"), maxDelay: pointer("duration") }),
@@ -182,7 +185,10 @@ export const workloadFields = {
       virtualMachines: pointer(object({ cpus: kept("string"), slices: merged("replace", list(cpuSlice)) })),
     }),
   ),
-  InlineDataVolumeConfig: since("1.15", object({ name: requiredString, secret: "bool", files: kept(map(inlineFile)) })),
+  InlineDataVolumeConfig: since(
+    "1.15",
+    object({ name: requiredString, secret: "bool", files: hidesKeys(kept(map(inlineFile))) }),
+  ),
   StoragePoolConfig: since("1.15", object({ name: requiredString, volume: kept(object({ name: kept("string") })) })),
   VirtualMachineConfig: since(
     "1.15",
@@ -190,7 +196,7 @@ export const workloadFields = {
       name: requiredString,
       profile: pointer("string"),
       powerState: kept(oneOf("running", "stopped", "suspended")),
-      cpu: kept(object({ count: kept(uint32), limit: "string", topology: guestTopology })),
+      cpu: kept(object({ count: kept(uint32), limit: "string", topology: guestTopology, slice: "string" })),
       memory: kept(guestMemory),
       firmware: kept(object({ type: kept(oneOf("uefi", "bios")), secureBoot: toggle })),
       disks: merged({ key: "name" }, list(guestDisk)),

@@ -48,11 +48,10 @@ function mergeRuleOfType(field: Field, talosVersion: string): MergeRule | undefi
     // The `Merge` methods of these types copy the patch's value even if it is unset.
     // See Talos v1.13.9, pkg/machinery/cel/cel.go and pkg/machinery/config/types/block/byte_size.go.
     case "cel":
-      return hasFeature(talosVersion, "patch-keeps-selectors") ? undefined : "cleared";
     case "byte-size":
-      return hasFeature(talosVersion, "patch-keeps-sizes") ? undefined : "cleared";
+      return hasFeature(talosVersion, "patch-keeps-omitted") ? undefined : "cleared";
     case "byte-size-or-percent":
-      if (hasFeature(talosVersion, "patch-keeps-sizes")) return undefined;
+      if (hasFeature(talosVersion, "patch-replaces-sizes")) return undefined;
       return hasFeature(talosVersion, "percent-sizes") ? "size" : "cleared";
     case "size-condition":
       return "refused";

@@ -17,9 +17,11 @@ import {
   type Rules,
   reportConflict,
   requireUnique,
+  withFeature,
 } from "./rule.ts";
 
 const absolutePath = matching(/^\//, "an absolute path");
+const mountPath = matching(/^(\/(?!\.\.?(\/|$))[^/]+)*$/, "a file's absolute path, without ., .. or extra slashes");
 const checkParameters = each("params", keyFormat(matching(/./, "the name of a kernel parameter")));
 
 /** The validation rules for host, registry and container documents. rule.ts explains the builders. */
@@ -47,7 +49,10 @@ export const systemRules: Rules = {
     each("variables", keyFormat(matching(/^[a-z_]\w*$/i, "letters, digits and underscores, with no digit first"))),
   ],
   EtcFileConfig: [each("name", checkEtcPath)],
-  ExtensionServiceConfig: [atLeastOne("configFiles", "environment")],
+  ExtensionServiceConfig: [
+    atLeastOne("configFiles", "environment"),
+    withFeature("checks-mount-paths", each("configFiles.*.mountPath", mountPath), checkMountPaths),
+  ],
   ImageVerificationConfig: [
     each("rules.*", exactlyOne("skip", "deny", "keyless", "publicKey"), each("image", checkImagePattern)),
     each("rules.*.keyless", atLeastOne("subject", "subjectRegex")),
@@ -128,14 +133,36 @@ export function checkRuntimeSpec(spec: ConfigValue): void {
   }
 }
 
-// See Talos v1.14.0-rc.1, pkg/machinery/config/types/runtime/etc_file.go.
+/**
+ * Checks that no file of an extension is mounted at or below another one.
+ * See Talos v1.15.0, pkg/machinery/config/types/runtime/extensions/service_config.go.
+ */
+function checkMountPaths(service: ConfigValue): void {
+  const paths = service.all("configFiles.*.mountPath").filter(({ isSet, isSecret }) => isSet && !isSecret);
+  requireUnique(paths);
+
+  // With a slash at its end, a path sorts directly before the paths below it.
+  const sorted = paths.map((value) => ({ value, folder: `${value.text}/` }));
+  sorted.sort((a, b) => (a.folder < b.folder ? -1 : 1));
+  for (const [index, { value }] of sorted.entries()) {
+    const previous = sorted[index - 1];
+    if (previous && value.text.startsWith(previous.folder))
+      value.error("value_conflict", `is below the file ${previous.value.reference}`);
+  }
+}
+
+// See Talos v1.15.0, pkg/machinery/config/types/runtime/etc_file.go.
 const managedFiles = /^(resolv\.conf|hosts|machine-id|extensions\.yaml|localtime|os-release|xattr\.conf)$/;
-const managedFolders = /^(apparmor(\.d)?|ca-certificates|cni|cri|iscsi|kubernetes|lvm|nvme|pki|selinux|ssl)(\/|$)/;
+const managedFolders = /^(apparmor(\.d)?|ca-certificates|cni|cri|kubernetes|lvm|pki|selinux|ssl)(\/|$)/;
+const storageIdentities = /^(iscsi(\/initiatorname\.iscsi)?|nvme(\/hostid|\/hostnqn)?)$/;
 
 function checkEtcPath(name: ConfigValue): void {
   const { text } = name;
   if (/^[./]/.test(text) || posix.normalize(text).startsWith("..")) name.invalid("a relative path inside /etc");
-  if (managedFiles.test(text) || managedFolders.test(text)) name.error("value_forbidden", "is managed by Talos");
+
+  const isManaged = [managedFiles, managedFolders, storageIdentities].some((pattern) => pattern.test(text));
+  if (isManaged) name.error("value_forbidden", "is managed by Talos");
+  else if (/^(iscsi|nvme)\//.test(text)) requireFeature(name, "storage-etc-files", "in this folder");
 }
 
 function checkImagePattern(image: ConfigValue): void {

@@ -18,6 +18,8 @@ const origin = { file: "node.yaml" };
 const parse = (change: string) => parseMachineConfig(configWith(change), origin);
 
 const tmpfs = (fields: string) => `UserVolumeConfig {name: a, volumeType: tmpfs, ${fields}}`;
+const extension = (...paths: string[]) =>
+  `ExtensionServiceConfig {name: a, configFiles: [${paths.map((path) => `{content: a, mountPath: ${path}}`)}]}`;
 const nothing = "debug: false";
 const container = (fields: string, name = "a") =>
   `ContainerConfig {name: ${name}, image: "a.test/b@sha256:${"0".repeat(64)}", ${fields}}`;
@@ -48,6 +50,7 @@ describe("validateConfig()", () => {
     "FilesystemTrimConfig {interval: 24h, chunkSize: 1GiB, chunkDelay: 1s, minLength: 1MiB}",
     "KmsgLogConfig {name: a, url: 'udp://a.test:514', extraTags: {a: b}}",
     "KubeCredentialProviderConfig {configuration: {providers: []}, configFiles: [{name: a, content: b}]}",
+    "KubeFlannelCNIConfig {backendType: vxlan, healthzPort: 8081}",
     "KubeSpanConfig {filters: {peerEndpoints: ['!10.0.0.0/8']}}",
     "MacVLANConfig {name: a, parent: eth0, mode: bridge}",
     "SecurityProfileConfig {ignoreCtrlAltDelete: true, selinuxCategories: true}",
@@ -65,7 +68,7 @@ describe("validateConfig()", () => {
     "LinkConfig {name: a, addresses: [{address: 10.0.0.1/8, scope: link}]}",
     "UserVolumeConfig {name: a, volumeType: directory, mount: {owner: 1, group: 1, mode: 0o750}}",
     container("security: {readOnlyRootFS: true}"),
-    machine("powerState: running, cpu: {count: 2}, memory: {size: 1GiB}, firmware: {type: uefi}"),
+    machine("powerState: running, cpu: {count: 2, slice: a}, memory: {size: 1GiB}, firmware: {type: uefi}"),
     container("mounts: [{volume: {name: a, destination: /a}, userVolume: {name: a, destination: /a}}]"),
     container("security: {seccompProfile: unconfined}"),
     `${container("lifecycle: {dependsOn: {containers: [{name: b, condition: running}]}}")} + ${container("", "b")}`,
@@ -88,9 +91,24 @@ describe("validateConfig()", () => {
     ],
     ["value_invalid", "KubeAuthorizerConfig {name: RBAC, type: RBAC}"],
     ["value_invalid", "TimeSyncConfig {ptp: {devices: [/dev/clock]}}"],
+    ...["etc/a", "/", "/etc/", "/etc//a", "/etc/../a", "/./a"].map((path) => ["value_invalid", extension(path)]),
+    ["value_duplicate", extension("/a", "/a")],
+    ["value_conflict", extension("/a/b/c", "/a/b-c", "/a/b")],
   ])("finds %s only since 1.15: %s", async (code, change) => {
     expect(await codes(change)).toContain(code);
     expect(await codes(change, before)).not.toContain(code);
+  });
+
+  test.each([
+    [extension("/a/.b", "/a/..b", "/a/b", "/a/bc"), version, []],
+    ["EtcFileConfig {name: iscsi/iscsid.conf}", "v1.14.7", ["talos_too_old"]],
+    ["EtcFileConfig {name: iscsi/iscsid.conf}", "v1.14.8", []],
+    ["EtcFileConfig {name: nvme/discovery.conf}", version, []],
+    ["EtcFileConfig {name: iscsi/initiatorname.iscsi}", version, ["value_forbidden"]],
+    ["EtcFileConfig {name: nvme/hostnqn}", version, ["value_forbidden"]],
+    ["EtcFileConfig {name: nvme}", version, ["value_forbidden"]],
+  ])("finds in %s for %s: %j", async (change, talosVersion, expected) => {
+    expect(await codes(change, talosVersion)).toEqual(expected);
   });
 
   test.each([
@@ -126,7 +144,9 @@ test.each([
     "minSize: 1GB, diskSelector: {match: a}, grow: true",
     volume,
   ],
-  [before, "minSize: 1GB", "grow: true", "grow: true", volume],
+  ["v1.14.4", "minSize: 1GB", "grow: true", "grow: true", volume],
+  ["v1.14.5", "minSize: 1GB", "maxSize: 2GB", "minSize: 1GB, maxSize: 2GB", volume],
+  ["v1.14.9", "maxSize: 1GB", "maxSize: 50%", "maxSize: 1GB", volume],
   ["v1.14.4", "diskSelector: {match: a}", "grow: true", "diskSelector: {}, grow: true", volume],
   ["v1.14.5", "diskSelector: {match: a}", "grow: true", "diskSelector: {match: a}, grow: true", volume],
   [version, "maxSize: 1GB", "maxSize: 50%", "maxSize: 50%", volume],
@@ -134,9 +154,16 @@ test.each([
   [before, "args: [a]", "args: [b]", "args: [a, b]", container],
   [
     version,
-    "security: {seccompProfile: default}",
+    "security: {seccompProfile: {type: localhost, localhostProfile: a.json}}",
+    "security: {seccompProfile: unconfined}",
     "security: {seccompProfile: {type: unconfined}}",
-    "security: {seccompProfile: {type: unconfined}}",
+    container,
+  ],
+  [
+    version,
+    "lifecycle: {healthCheck: {tcp: {port: 1}, interval: 5s}}",
+    "lifecycle: {healthCheck: {grpc: {port: 2}}}",
+    "lifecycle: {healthCheck: {grpc: {port: 2}}}",
     container,
   ],
   [
