@@ -7,20 +7,18 @@
 import { atLeast, parseTalosVersion, releaseOf } from "./images/talos-version.ts";
 
 interface Release<Name extends string = Feature> extends FeatureRow<Name> {
-  /** The supported Kubernetes minor versions. See Talos v1.14.0-rc.1, pkg/machinery/compatibility/. */
+  /** The supported Kubernetes minor versions. See Talos v1.15.0, pkg/machinery/compatibility/. */
   readonly kubernetes: { readonly oldest: number; readonly newest: number };
   /**
    * The patch number of the default Kubernetes version, indexed by Talos patch number. The minor version is
-   * `kubernetes.newest`. Every known Talos patch release has an entry, which is undefined if we couldn't read it.
+   * `kubernetes.newest`. Every known Talos patch release has an entry.
    * Source: `DefaultKubernetesVersion` in pkg/machinery/constants/constants.go at each tag.
    */
-  readonly defaultPatches: readonly (number | undefined)[];
+  readonly defaultPatches: readonly number[];
   /** The default etcd minor version: 6 means 3.6. Source: `DefaultEtcdVersion` in the same file. */
   readonly etcd: number;
   /** The oldest minor version that the installer upgrades. Source: `MinimumHostUpgradeVersion` in compatibility/. */
   readonly upgradesFrom: number;
-  /** The first patch release whose own source we haven't compared with `fields/`. */
-  readonly unreadFrom?: number;
 }
 
 interface FeatureRow<Name extends string = Feature> {
@@ -128,7 +126,6 @@ const table = [
     defaultPatches: [0, 0, 0, 0, 0, 2, 2, 4, 4, 4, 4, 4, 8],
     etcd: 6,
     upgradesFrom: 10,
-    unreadFrom: 12,
     features: {
       0: [
         /** The hostname, links and routes have documents of their own. A generated config has a `HostnameConfig`. */
@@ -162,10 +159,9 @@ const table = [
   {
     minor: 13,
     kubernetes: { oldest: 31, newest: 36 },
-    defaultPatches: [0, 0, 0, 1, 1, 2, 2, 2, 2, 3, 3, undefined, undefined, undefined, undefined],
+    defaultPatches: [0, 0, 0, 1, 1, 2, 2, 2, 2, 3, 3, 3, 3, 3, 3],
     etcd: 6,
     upgradesFrom: 11,
-    unreadFrom: 10,
     features: {
       0: [
         /** LifecycleService and ImageService install an image without a drain or a reboot. */
@@ -193,15 +189,18 @@ const table = [
       ],
       3: ["hostname-optional"],
       4: ["strict-oom-ordering"],
+      11: [
+        /** Talos refuses a PTP device other than `/dev/ptp…`. See Talos v1.13.11, pkg/machinery/config/config/time.go. */
+        "checks-ptp-devices",
+      ],
     },
   },
   {
     minor: 14,
     kubernetes: { oldest: 32, newest: 37 },
-    defaultPatches: [0, 0, undefined, 1, 1, 1, undefined, undefined, undefined],
+    defaultPatches: [0, 0, 1, 1, 1, 1, 1, 1, 1, 1],
     etcd: 7,
     upgradesFrom: 12,
-    unreadFrom: 2,
     features: {
       0: [
         /** Kubernetes, discovery and the install have documents of their own, and a generated config uses them. */
@@ -256,6 +255,7 @@ const table = [
         /** A patch can have the same document twice. */
         "patch-repeats-documents",
       ],
+      3: ["checks-ptp-devices"],
       5: [
         /** A patch keeps the selectors and sizes that it omits. See Talos v1.14.5, pkg/machinery/config/merge/merge.go. */
         "patch-keeps-omitted",
@@ -267,13 +267,11 @@ const table = [
     },
   },
   {
-    // Read at commit 987903dc of siderolabs/talos, from the time of the betas. See docs/internals/testing.md.
     minor: 15,
     kubernetes: { oldest: 33, newest: 38 },
     defaultPatches: [0],
     etcd: 7,
     upgradesFrom: 13,
-    unreadFrom: 0,
     features: {
       0: [
         /** etcd's CA and its member have documents of their own, and a generated config uses them. */
@@ -296,8 +294,6 @@ const table = [
         "tmpfs-volumes",
         /** Documents hold the kubeconfigs of the API server's webhooks, so Talos refuses a path to one. */
         "webhook-kubeconfigs",
-        /** Talos refuses a PTP device other than `/dev/ptp…`. */
-        "checks-ptp-devices",
       ],
     },
   },
@@ -377,17 +373,6 @@ export function knownOnlyUpTo(version: string): string | undefined {
   if (release === undefined) return undefined;
   const lastKnown = lastKnownPatch(release.minor);
   return atLeast(lastKnown, version) ? undefined : lastKnown;
-}
-
-/** Checks whether a version of a known minor release may have fields that are missing from `fields/`. */
-export function mayHaveMoreFields(version: string): boolean {
-  const { minor, unreadFrom } = findRelease(version) ?? {};
-  return unreadFrom !== undefined && atLeast(version, `1.${minor}.${unreadFrom}`);
-}
-
-/** Checks whether we know a minor version only from the source code before its release. */
-export function isKnownFromDraft(version: string): boolean {
-  return findRelease(version)?.unreadFrom === 0;
 }
 
 /** Returns the Kubernetes minor versions that a Talos version supports, or undefined for an unknown one. */

@@ -4,7 +4,7 @@ import { childField, existsIn, findField } from "../fields/find-field.ts";
 import { parseBoolean, parseDuration, parseNumber } from "../fields/parse-scalar.ts";
 import { sopsValue } from "../references/check-references.ts";
 import { findReferences } from "../references/find-references.ts";
-import { type Feature, firstWith, isKnownFromDraft } from "../releases.ts";
+import { type Feature, firstWith } from "../releases.ts";
 import { type ConfigNode, type ConfigPath, formatPath, type Origin } from "../tree/config-node.ts";
 import { type ConfigDocument, formatDocumentId } from "../tree/machine-config.ts";
 import { Secret } from "../tree/secret.ts";
@@ -167,17 +167,9 @@ export class ConfigValue {
     return !existsIn({ since: version }, this.validation.talosVersion);
   }
 
-  /**
-   * Reports an error. `problem` continues a sentence that starts with the value's name.
-   *
-   * If we know the document kind only from a pre-release, an invalid value is a warning: the release may accept it.
-   */
+  /** Reports an error. `problem` continues a sentence that starts with the value's name. */
   error(code: RefusalCode | typeof controllerCode, problem: string, hint?: string): void {
-    const isAboutValue = this.path.length > 0 && valueCodes.includes(code);
-    const kindIntroducedIn = findField(this.kind)?.since ?? "";
-    if (isAboutValue && isKnownFromDraft(kindIntroducedIn))
-      this.warn(code, `${problem}, according to a pre-release of Talos`, hint);
-    else this.report("error", code, problem, hint);
+    this.report("error", code, problem, hint);
   }
 
   warn(code: string, problem: string, hint?: string): void {
@@ -211,8 +203,6 @@ export class ConfigValue {
     return this.origin?.line === undefined ? this.name : `${this.name} (${this.origin.file}:${this.origin.line})`;
   }
 }
-
-const valueCodes = ["expression_invalid", "type_wrong", "value_invalid", "value_missing"];
 
 /** Matches keys that are safe to show. After a typo like `{password:hunter2}`, the key contains the secret. */
 const plainKey = /^[\w./*$-]{1,100}(:\d{1,5})?$/;

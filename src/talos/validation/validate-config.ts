@@ -6,7 +6,7 @@ import { documentFields } from "../fields/find-field.ts";
 import { type InstallImage, readInstallImage } from "../images/read-install-image.ts";
 import { parseTalosVersion } from "../images/talos-version.ts";
 import { knownSchemes } from "../references/find-references.ts";
-import { hasFeature, mayHaveMoreFields } from "../releases.ts";
+import { hasFeature } from "../releases.ts";
 import type { Role } from "../role.ts";
 import type { MachineConfig } from "../tree/machine-config.ts";
 import { hasPlaceholder } from "../tree/placeholder.ts";
@@ -49,7 +49,7 @@ export async function validateConfig(config: MachineConfig, context: ValidationC
   const secretSchemes = [...knownSchemes, ...(context.secretSchemes ?? [])];
   const validation: Validation = {
     talosVersion,
-    mayBeNewer: context.mayBeNewer || mayHaveMoreFields(talosVersion ?? ""),
+    mayBeNewer: context.mayBeNewer,
     secretSchemes,
     notes: [],
     expressions: new Map(),

@@ -1,4 +1,4 @@
-/** What Talos 1.15 adds to a config. The cases are from Talos' source, and no talosctl has confirmed them. */
+/** What Talos 1.15 adds to a config. See Talos v1.15.0, pkg/machinery/config/types/. */
 import { describe, expect, test } from "vitest";
 import { compareConfigs } from "../../../src/diff/compare-configs.ts";
 import { compareSettings } from "../../../src/diff/compare-forms.ts";
@@ -90,7 +90,6 @@ describe("validateConfig()", () => {
       `KubeAPIServerConfig {image: "registry.k8s.io/kube-apiserver:v1.37.0", extraArgs: ${tokenFlag}}`,
     ],
     ["value_invalid", "KubeAuthorizerConfig {name: RBAC, type: RBAC}"],
-    ["value_invalid", "TimeSyncConfig {ptp: {devices: [/dev/clock]}}"],
     ...["etc/a", "/", "/etc/", "/etc//a", "/etc/../a", "/./a"].map((path) => ["value_invalid", extension(path)]),
     ["value_duplicate", extension("/a", "/a")],
     ["value_conflict", extension("/a/b/c", "/a/b-c", "/a/b")],
@@ -101,6 +100,9 @@ describe("validateConfig()", () => {
 
   test.each([
     [extension("/a/.b", "/a/..b", "/a/b", "/a/bc"), version, []],
+    ["TimeSyncConfig {ptp: {devices: [/dev/clock]}}", "v1.13.11", ["value_invalid"]],
+    ["TimeSyncConfig {ptp: {devices: [/dev/clock]}}", "v1.14.2", []],
+    ["TimeSyncConfig {ptp: {devices: [/dev/clock]}}", "v1.14.3", ["value_invalid"]],
     ["EtcFileConfig {name: iscsi/iscsid.conf}", "v1.14.7", ["talos_too_old"]],
     ["EtcFileConfig {name: iscsi/iscsid.conf}", "v1.14.8", []],
     ["EtcFileConfig {name: nvme/discovery.conf}", version, []],
@@ -127,12 +129,11 @@ describe("validateConfig()", () => {
   });
 
   test.each([
-    ["warning", "WorkloadResourceConfig {reserved: {memory: 5%}}"],
-    ["warning", machine("cpu: {count: auto}")],
-    ["warning", "MacVLANConfig {name: a}"],
-    ["error", "LinkConfig {name: a, mtu: auto}"],
-  ])("rejects values only in released documents: %s for %s", async (severity, change) => {
-    expect(await validateConfig(parse(change), { talosVersion: version })).toMatchObject([{ severity }]);
+    "WorkloadResourceConfig {reserved: {memory: 5%}}",
+    machine("cpu: {count: auto}"),
+    "MacVLANConfig {name: a}",
+  ])("refuses %s", async (change) => {
+    expect(await validateConfig(parse(change), { talosVersion: version })).toMatchObject([{ severity: "error" }]);
   });
 });
 

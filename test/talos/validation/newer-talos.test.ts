@@ -46,3 +46,10 @@ test.each([
 ])("validateConfig() finds in %s for %s: %j", async (change, version, codes) => {
   expect((await validate(change, version)).map(({ code }) => code)).toEqual(codes);
 });
+
+test.each(["v1.12.12", "v1.13.14", "v1.14.9", "v1.15.0"])(
+  "validateConfig() refuses an unknown key in %s, even if it resembles no known key",
+  async (version) => {
+    expect(await validate("machine.qqqqqq: 1", version)).toMatchObject([{ severity: "error", code: "key_unknown" }]);
+  },
+);
