@@ -130,8 +130,13 @@ function normalizeMap(map: MapNode, field: Field): MapNode {
 function normalize(node: ConfigNode, field: Field): ConfigNode {
   if (node.kind === "scalar") return field.kind === "any" ? normalizeFreeForm(node) : normalizeTyped(node, field);
   return normalizedSubtrees.get(node, field, () =>
-    node.kind === "map" ? normalizeMap(node, field) : normalizeList(node, field),
+    node.kind === "map" ? toShorthand(normalizeMap(node, field), field) : normalizeList(node, field),
   );
+}
+
+/** Shortens a struct that only has the key of its shorthand: `seccompProfile: { type: default }` becomes `default`. */
+function toShorthand(map: MapNode, { shorthand }: Field): ConfigNode {
+  return shorthand !== undefined && map.entries.size === 1 ? (map.entries.get(shorthand) ?? map) : map;
 }
 
 function normalizeList(list: ListNode, field: Field): ListNode {

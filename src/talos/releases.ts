@@ -282,6 +282,10 @@ const table = [
         "generates-reserved-memory",
         /** trustd's certificate has its own key usage, which a generated worker config requires. */
         "trustd-key-usage",
+        /** A CEL expression can read a disk's device mapper fields, and a link's `mac_vlan` and `vxlan`. */
+        "selects-virtual-devices",
+        /** The selector of an existing volume can read `system_disk` and `boot_disk`. */
+        "selects-by-boot-disk",
         /** A bond can have a primary link, and Talos warns of `primaryReselect` without one. */
         "bond-primary",
         /** A percentage in a patch replaces a size in bytes. See Talos v1.15.0, pkg/machinery/config/types/meta/size.go. */

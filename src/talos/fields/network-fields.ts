@@ -32,13 +32,13 @@ const bgpNeighbor = object({
   bfd: pointer(bfd),
   authPassword: since("1.15", shown("secret", "string")),
   ebgpMultiHop: since("1.15", uint8),
-  gracefulRestart: since("1.15", pointer(object({ enabled: pointer("bool"), notification: pointer("bool") }))),
+  gracefulRestart: since("1.15", pointer(object({ enabled: "bool", notification: pointer("bool") }))),
 });
 
 const address = object({
   address: required(kept("cidr")),
   routePriority: pointer(uint32),
-  scope: since("1.15", "string"),
+  scope: since("1.15", pointer(oneOf("global", "link", "host"))),
 });
 
 const route = object({
@@ -283,7 +283,7 @@ export const networkFields = {
     object({
       nameservers: list(nameserver),
       searchDomains: object({
-        domains: replacedSince("1.14", pointer(list("string"))),
+        domains: replacedSince("1.14.1", pointer(list("string"))),
         disableDefault: pointer("bool"),
       }),
       hostDNS: since("1.14", hostDNS),

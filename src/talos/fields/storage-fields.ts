@@ -39,7 +39,7 @@ const nfsTransport = pointer(oneOf("tcp", "tcp6", "udp", "udp6"));
 const nfs = object({
   server: requiredString,
   path: requiredString,
-  version: kept(oneOf("3", "4", "4.1", "4.2")),
+  version: zero("3", kept(oneOf("3", "4", "4.1", "4.2"))),
   port: uint16,
   transport: nfsTransport,
   mountPort: uint16,
@@ -120,9 +120,9 @@ const filesystem = object({
 const userMount = object({
   disableAccessTime: pointer("bool"),
   secure: pointer("bool"),
-  owner: since("1.15", pointer("string")),
-  group: since("1.15", pointer("string")),
-  mode: since("1.15", pointer("string")),
+  owner: since("1.15", pointer(uint32)),
+  group: since("1.15", pointer(uint32)),
+  mode: since("1.15", pointer("file-mode")),
 });
 
 const mount = object({ secure: pointer("bool"), disableAccessTime: since("1.14", pointer("bool")) });

@@ -1,7 +1,6 @@
 /** The schemas for containers and VMs that Talos runs without Kubernetes. field.ts explains the builders. */
 import {
   hidesKeys,
-  int,
   kept,
   list,
   map,
@@ -16,9 +15,10 @@ import {
   since,
   uint16,
   uint32,
+  zero,
 } from "./field.ts";
 
-const containerRunAs = object({ uid: pointer(int(0, 2147483647)), gid: pointer(int(0, 2147483647)) });
+const containerRunAs = object({ uid: pointer(uint32), gid: pointer(uint32) });
 
 const mountOptions = list(oneOf("ro", "rw", "noexec", "nosuid", "nodev", "noatime", "rbind", "rshared"));
 
@@ -80,7 +80,7 @@ const containerLifecycle = object({
 
 const cpuSet = pointer(object({ cpus: kept("string") }));
 
-const cpuSlice = object({ name: kept("string"), cpus: kept("string"), exclusive: "bool" });
+const cpuSlice = object({ name: kept("string"), cpus: kept("string"), exclusive: pointer("bool") });
 
 const memoryLimit = pointer(object({ memory: pointer(object({ limit: "byte-size-or-percent" })) }));
 
@@ -108,7 +108,6 @@ const guestImage = object({
   library: kept("string"),
   file: kept("string"),
   digest: shown("public", "string"),
-  mode: oneOf("copy", "linked"),
 });
 
 const guestDisk = object({
@@ -126,13 +125,15 @@ const guestInterface = object({
   name: kept("string"),
   link: kept("string"),
   hardwareAddr: "mac",
-  attachment: "string",
   trustGuestRxFilters: pointer("bool"),
+  attachment: zero("macvtap", oneOf("macvtap", "bridge")),
 });
 
-const guestTimer = pointer(object({ tickPolicy: "string" }));
-
-const guestTimers = object({ rtc: guestTimer, pit: guestTimer, hpet: pointer(toggle) });
+const guestTimers = object({
+  hpet: toggle,
+  rtc: object({ tickPolicy: oneOf("catchup", "delay") }),
+  pit: object({ tickPolicy: oneOf("delay", "discard") }),
+});
 
 const cloudInit = object({
   pool: kept("string"),

@@ -37,7 +37,7 @@ function mergeMaps(base: MapNode, patch: MapNode, place: MergePlace): MapNode {
     entries.set(key, replacesValues ? value : mergeEntry(entries.get(key), value, place.below(key)));
   }
 
-  clearOmitted(entries, patch, place);
+  if (place.field?.kind === "object") clearOmitted(entries, patch, place);
 
   // Return an unchanged map as is, so that configs keep sharing it. See `SubtreeCache`.
   const isSame =
@@ -70,7 +70,7 @@ function clearOmitted(entries: Map<string, ConfigNode>, patch: MapNode, place: M
     if (isNull(old) || (patchValue !== undefined && !isNull(patchValue))) continue;
 
     const below = place.below(key);
-    if (below.rule === "cleared") {
+    if (below.rule === "cleared" && !(old.kind === "scalar" && isZero(old, below))) {
       entries.delete(key);
       const reason = "is removed, because this patch changes the same document without repeating it";
       below.warn("patch_clears_sibling", patch, reason, "Repeat the value in this patch to keep it.");

@@ -55,7 +55,9 @@ function mergeRuleOfType(field: Field, talosVersion: string): MergeRule | undefi
       return hasFeature(talosVersion, "percent-sizes") ? "size" : "cleared";
     case "size-condition":
       return "refused";
+    // Talos can't tell an omitted flag from `false`, unless the flag is a pointer.
     case "bool":
+      return field.pointer ? "zero-wins" : "cleared";
     case "base64":
     case "mac":
       return "zero-wins";

@@ -1,6 +1,6 @@
 /**
  * Type-checks CEL expressions with the variables that Talos declares. Nothing is evaluated.
- * See Talos v1.14.0-rc.1, pkg/machinery/cel/celenv/celenv.go, which has every scope except `memberSelector`.
+ * See Talos v1.15.0, pkg/machinery/cel/celenv/celenv.go, and api/resource/definitions/ for the fields.
  */
 
 import { type ASTNode, Environment } from "@marcbachmann/cel-js";
@@ -15,6 +15,8 @@ type Declarations = Readonly<Record<string, string>>;
 
 interface Scope {
   readonly variables: Declarations;
+  /** The variables that older releases lack in this scope, and the feature that adds each. */
+  readonly laterVariables?: ReadonlyMap<string, Feature>;
   readonly functions?: readonly string[];
   /** The type that the expression must return. Default: `bool`. */
   readonly result?: "double";
@@ -24,7 +26,8 @@ const types: Readonly<Record<string, Declarations>> = {
   Disk: {
     uint: "size io_size sector_size",
     bool: "readonly rotational cdrom",
-    string: "model serial modalias wwid bus_path sub_system transport dev_path pretty_size uuid firmware_version",
+    string: `model serial modalias wwid bus_path sub_system transport dev_path pretty_size uuid firmware_version
+      device_mapper_name device_mapper_uuid device_mapper_kind`,
     "list<string>": "secondary_disks symlinks",
   },
   Volume: {
@@ -40,7 +43,7 @@ const types: Readonly<Record<string, Declarations>> = {
     string: `kind slave_kind bus_path pciid driver driver_version firmware_version product_id vendor_id product vendor
       alias queue_disc`,
     "list<string>": "alt_names",
-    dyn: "vlan bridge_master bond_master vrf_master wireguard veth",
+    dyn: "vlan bridge_master bond_master vrf_master wireguard veth mac_vlan vxlan",
   },
 };
 
@@ -48,6 +51,11 @@ const laterFields = new Map<string, Feature>([
   ["disk.symlinks", "selects-by-symlink"],
   ["volume.offset", "selects-by-offset"],
   ["disk.firmware_version", "selects-by-firmware"],
+  ["disk.device_mapper_name", "selects-virtual-devices"],
+  ["disk.device_mapper_uuid", "selects-virtual-devices"],
+  ["disk.device_mapper_kind", "selects-virtual-devices"],
+  ["link.mac_vlan", "selects-virtual-devices"],
+  ["link.vxlan", "selects-virtual-devices"],
 ]);
 
 const units = sizeConstants.join(" ");
@@ -65,7 +73,13 @@ const scopes: Readonly<Record<ExpressionScope, Scope>> = {
     variables: { Disk: "disk", bool: "system_disk", uint: units },
     functions: [glob],
   },
-  volumeSelector: { variables: { Disk: "disk", Volume: "volume", uint: units } },
+  volumeSelector: {
+    variables: { Disk: "disk", Volume: "volume", bool: "system_disk", "optional<bool>": "boot_disk", uint: units },
+    laterVariables: new Map([
+      ["system_disk", "selects-by-boot-disk"],
+      ["boot_disk", "selects-by-boot-disk"],
+    ]),
+  },
   memberSelector: {
     variables: { Disk: "disk", Volume: "volume", string: "volume_id", bool: "system_disk", uint: units },
     functions: [glob],
@@ -112,6 +126,8 @@ function createEnvironment({ variables, functions = [] }: Scope): Environment {
   for (const [name, fields] of Object.entries(types)) environment.registerType(name, { fields: typesByName(fields) });
   for (const [name, type] of Object.entries(typesByName(variables))) environment.registerVariable(name, type);
   for (const signature of [...missingFunctions, ...functions]) environment.registerFunction(signature, () => undefined);
+  // The library can't compare optional values, as in `boot_disk == optional.of(true)`.
+  environment.registerOperator("optional<bool> == optional<bool>", () => undefined);
   return environment;
 }
 
@@ -133,7 +149,7 @@ function checkExpression(value: ConfigValue, environment: Environment, scope: Sc
     if (type !== result && type !== "dyn") value.error("expression_invalid", `must return a ${result}`);
     const parsed = environment.parse(value.text);
     parsed.check(); // Adds the types to the nodes.
-    for (const node of descendants(parsed.ast)) checkNode(value, node);
+    for (const node of descendants(parsed.ast)) checkNode(value, node, scope);
     return;
   }
 
@@ -175,10 +191,10 @@ const extraMethods =
   /^(lowerAscii|upperAscii|trim|split|join|substring|indexOf|lastIndexOf|hex|base64|json|string|at|bind)$/;
 
 /** Reports what the library accepts and Talos refuses. */
-function checkNode(value: ConfigValue, node: ASTNode): void {
-  if (node.op === ".") {
+function checkNode(value: ConfigValue, node: ASTNode, { laterVariables }: Scope): void {
+  if (node.op === "." || node.op === "id") {
     const name = value.text.slice(node.start, node.end);
-    const feature = laterFields.get(name);
+    const feature = laterFields.get(name) ?? laterVariables?.get(name);
     if (feature !== undefined) requireFeature(value, feature, `with ${name}`);
   }
   if (node.op === "rcall" && extraMethods.test(node.args[0])) report(value, "an unknown function", node.start);

@@ -20,6 +20,9 @@ const parse = (change: string) => parseMachineConfig(configWith(change), origin)
 const tmpfs = (fields: string) => `UserVolumeConfig {name: a, volumeType: tmpfs, ${fields}}`;
 const extension = (...paths: string[]) =>
   `ExtensionServiceConfig {name: a, configFiles: [${paths.map((path) => `{content: a, mountPath: ${path}}`)}]}`;
+const existing = (match: string) => `ExistingVolumeConfig {name: a, discovery: {volumeSelector: {match: "${match}"}}}`;
+const inlineData = (fields: string) => `InlineDataVolumeConfig {name: a, ${fields}}`;
+const directory = (mount: string) => `UserVolumeConfig {name: a, volumeType: directory, mount: {${mount}}}`;
 const nothing = "debug: false";
 const container = (fields: string, name = "a") =>
   `ContainerConfig {name: ${name}, image: "a.test/b@sha256:${"0".repeat(64)}", ${fields}}`;
@@ -73,6 +76,11 @@ describe("validateConfig()", () => {
     container("security: {seccompProfile: unconfined}"),
     `${container("lifecycle: {dependsOn: {containers: [{name: b, condition: running}]}}")} + ${container("", "b")}`,
     `${seccomp("b")} + ${seccompInRoot}`,
+    existing("!system_disk"),
+    existing("boot_disk.orValue(false)"),
+    existing("boot_disk == optional.of(true)"),
+    volume(`diskSelector: {match: "disk.device_mapper_kind == 'mpath'"}`),
+    "LinkAliasConfig {name: a, selector: {match: 'has(link.vxlan) || has(link.mac_vlan)'}}",
     nfs("server: a.test"),
     authorizedBy("a"),
     tokenWebhook,
@@ -99,6 +107,7 @@ describe("validateConfig()", () => {
   });
 
   test.each([
+    [container("runAs: {uid: 4294967294}"), version, []],
     [extension("/a/.b", "/a/..b", "/a/b", "/a/bc"), version, []],
     ["TimeSyncConfig {ptp: {devices: [/dev/clock]}}", "v1.13.11", ["value_invalid"]],
     ["TimeSyncConfig {ptp: {devices: [/dev/clock]}}", "v1.14.2", []],
@@ -152,6 +161,23 @@ test.each([
   ["v1.14.5", "diskSelector: {match: a}", "grow: true", "diskSelector: {match: a}, grow: true", volume],
   [version, "maxSize: 1GB", "maxSize: 50%", "maxSize: 50%", volume],
   [version, "args: [a]", "args: [b]", "args: [b]", container],
+  [version, "secret: true, files: {a: {}}", "files: {b: {}}", "files: {a: {}, b: {}}", inlineData],
+  [
+    version,
+    "security: {machinedAccess: true}",
+    "security: {profile: restricted}",
+    "security: {profile: restricted}",
+    container,
+  ],
+  [
+    version,
+    "{a: true}",
+    "{b: true}",
+    "{a: true, b: true}",
+    (map: string) => `EthernetConfig {name: a, features: ${map}}`,
+  ],
+  [version, "4.1", "3", "4.1", (number: string) => nfs("server: a").replace("4.1", number)],
+  ["v1.14.0", "a", "b", "a, b", (names: string) => `ResolverConfig {searchDomains: {domains: [${names}]}}`],
   [before, "args: [a]", "args: [b]", "args: [a, b]", container],
   [
     version,
@@ -189,6 +215,18 @@ test.each([
   { live: authorizedBy("a"), desired: authorizedBy("b"), isSame: false },
 ])("compareSettings() of $live and $desired finds no difference: $isSame", ({ live, desired, isSame }) => {
   expect(compareSettings(parse(desired), parse(live)).length === 0).toBe(isSame);
+});
+
+test.each([
+  [container("security: {seccompProfile: {type: default}}"), container("security: {seccompProfile: default}")],
+  [container("dependsOn: {containers: [b]}"), container("dependsOn: {containers: [{name: b}]}")],
+  [directory("mode: 0o750, owner: 16"), directory("mode: 0750, owner: 0x10")],
+  [
+    machine("networking: {interfaces: [{name: a}]}"),
+    machine("networking: {interfaces: [{name: a, attachment: macvtap}]}"),
+  ],
+])("compareConfigs() finds no difference after Talos has written %s for %s", (live, desired) => {
+  expect(compareConfigs(parse(desired), parse(live))).toEqual([]);
 });
 
 test.each([

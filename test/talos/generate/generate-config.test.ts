@@ -39,7 +39,7 @@ describe("config.generate", () => {
       expect(await render(version, role)).toEqual(documentsOf(recorded[`by-talos/${form}-${role}.yaml`]));
     });
 
-    // No generator of 1.15 has run. Source: `testdata/stability/v1.15` and the release notes of Talos.
+    // The generator of Talos v1.15.0 gives the same documents with `--talos-version v1.15`.
     test("gives Talos 1.15 the config of 1.14 with its new defaults", async () => {
       const expected = documentsOf(recorded[`by-talos/1.14-${role}.yaml`]);
       const [{ machine, cluster }] = expected;

@@ -31,8 +31,8 @@ test.each([
 
 test.each([
   ["teleport", "v1.14.1", "error"],
-  ["teleport", "v1.14.9", "warning"],
-  ["sysctl", "v1.14.9", "warning"],
+  ["teleport", "v1.14.99", "warning"],
+  ["sysctl", "v1.14.99", "warning"],
 ])("validateConfig() rates the unknown key %s on %s as %s", async (key, version, severity) => {
   expect(await severityOf("key_unknown", `${key}: {}`, version)).toBe(severity);
 });
