@@ -92,7 +92,7 @@ describe("validateConfig()", () => {
     ["readinessCheck", "error", controlPlane + prism + apiServer("/livez")],
     ["readinessCheck", undefined, controlPlane + prism + apiServer("/readyz")],
     ["advertisedSubnet", "error", inDocuments("advertisedSubnet: [10.0.0.0/8]")],
-    ["addedAfterTheBeta", "warning", inDocuments("addedAfterTheBeta: true")],
+    ["teleport", "error", inDocuments("teleport: true")],
   ])("on Talos 1.15 rates '%s' as %s", async (problem, severity, text) => {
     expect(await severityOf(text, problem)).toBe(severity);
   });

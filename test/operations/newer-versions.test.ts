@@ -14,7 +14,7 @@ const planOf = async (...values: Parameters<typeof syncing>) =>
 
 test.each([
   { live: { talos: "v1.15.3" }, desired: { talos: "v1.16.1", documents: future }, order: "Talos; config" },
-  { live: { talos: "v1.14.5" }, desired: { talos: "v1.14.9", documents: future }, order: "Talos; config" },
+  { live: { talos: "v1.14.5" }, desired: { talos: "v1.14.99", documents: future }, order: "Talos; config" },
   { live: { talos: "v1.15.3", documents: future }, desired: { talos: "v1.16.1" }, order: "Talos" },
   { live: { talos: "v1.11.6" }, desired: { talos: "v1.13.9", machine: mirror }, order: "config; Talos; Talos" },
   {
