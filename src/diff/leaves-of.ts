@@ -1,3 +1,4 @@
+import { findField } from "../talos/fields/find-field.ts";
 import { type ConfigNode, formatPath } from "../talos/tree/config-node.ts";
 import type { ConfigDocument } from "../talos/tree/machine-config.ts";
 import { normalizeDocument } from "./compare-configs.ts";
@@ -16,11 +17,17 @@ export function leavesOf(documents: readonly ConfigDocument[], keyOf: (document:
   for (const document of documents) {
     const key = keyOf(document);
     for (const [path, value] of walk(normalizeDocument(document), [])) {
-      const name = [document.id.kind, formatPath(path)].filter(Boolean).join(" ");
+      const name = [document.id.kind, formatPath(withoutHiddenKeys(document, path))].filter(Boolean).join(" ");
       leaves.set(`${key}${JSON.stringify(path)}`, { name, document, path, value });
     }
   }
   return leaves;
+}
+
+/** Ends a path at a map whose keys are confidential: `files["a.key"].contents` becomes `files`. */
+function withoutHiddenKeys({ id }: ConfigDocument, path: readonly string[]): readonly string[] {
+  const end = path.findIndex((_, index) => findField(id.kind, path.slice(0, index))?.hidesKeys);
+  return end === -1 ? path : path.slice(0, end);
 }
 
 function* walk(node: ConfigNode, path: readonly string[]): Generator<readonly [readonly string[], ConfigNode]> {

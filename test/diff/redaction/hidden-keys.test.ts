@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 import { compareConfigs } from "../../../src/diff/compare-configs.ts";
 import { forecastReboot } from "../../../src/diff/forecast-reboot.ts";
+import { leavesOf } from "../../../src/diff/leaves-of.ts";
 import { createRedactor } from "../../../src/diff/redaction/create-redactor.ts";
 import { encodeYaml } from "../../../src/talos/tree/encode-yaml.ts";
 import { parseMachineConfig } from "../../../src/talos/tree/machine-config.ts";
@@ -21,6 +22,13 @@ test("tree() hides the file names of a config that isn't from Git", () => {
   const text = trees.map((tree) => encodeYaml(tree, { secret: () => "" })).join();
   expect(text).not.toMatch(/plum|pear/);
   expect(text.match(/contents/g)).toHaveLength(2);
+});
+
+test("leavesOf() leaves the file names out of the names that messages show", () => {
+  const names = [...leavesOf(volumeWith("plum.key").documents, () => "").values()].map(({ name }) => name);
+
+  expect(names).toContain("InlineDataVolumeConfig files");
+  expect(names.join()).not.toContain("plum");
 });
 
 test.each([
