@@ -8,6 +8,7 @@ import type { KubernetesTiming } from "../kubernetes/controllers/timing.ts";
 import type { SimulatedKubernetes } from "../kubernetes/simulated-kubernetes.ts";
 import { attachKubernetes } from "./attach-kubernetes.ts";
 import { waitForConfig } from "./lifecycle/boot.ts";
+import { restartEtcdOnChange } from "./lifecycle/restart-etcd.ts";
 import { syncEtcd } from "./lifecycle/etcd-member.ts";
 import { type Timing, usualTiming } from "./lifecycle/timing.ts";
 import { followVirtualIps } from "./lifecycle/virtual-ips.ts";
@@ -256,6 +257,7 @@ function createMachines(places: readonly PlacedNode[], options: ClusterOptions, 
   const surroundings = { clock, speed: options.speed ?? 1, timing, cluster: () => view, describe: describeMachine };
   machines.push(...places.map((node) => new Machine(describe(node, options), surroundings)));
   for (const machine of machines) {
+    restartEtcdOnChange(machine);
     machine.onChange(() => syncEtcd(machine));
     if (machine.inMaintenance) waitForConfig(machine);
   }

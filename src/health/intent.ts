@@ -92,6 +92,8 @@ export interface NodeIntent {
   readonly leavesEtcd: boolean;
   /** The node's API server restarts while the node stays up. */
   readonly restartsApiServer?: boolean;
+  /** The node's etcd member restarts while the node stays up. */
+  readonly restartsEtcd?: boolean;
   /** The node's etcd member is briefly unresponsive while the node stays up. */
   readonly pausesEtcd?: boolean;
   /** The work is the automatic revert of a failed change, so unhealthy nodes don't block it. */

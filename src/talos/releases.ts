@@ -276,6 +276,11 @@ const table = [
       0: [
         /** etcd's CA and its member have documents of their own, and a generated config uses them. */
         "etcd-documents",
+        /**
+         * Talos restarts etcd when its settings change.
+         * See Talos v1.15.0, internal/app/machined/pkg/controllers/etcd/service.go.
+         */
+        "restarts-etcd",
         /** A generated config has a `DiskSMARTConfig`, and lets KubePrism ask for `/readyz`. */
         "generates-health-checks",
         /** A generated config has a `WorkloadResourceConfig` with the memory that Talos reserves by default. */

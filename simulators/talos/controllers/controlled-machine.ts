@@ -7,6 +7,7 @@ import type { Outputs } from "./outputs.ts";
 
 /** What controllers see of their machine, and what they can do to it. */
 export interface ControlledMachine extends MachineView {
+  readonly hostname: string;
   readonly profile: VersionProfile;
   readonly extensions: readonly MachineExtension[];
   readonly services: readonly ServiceState[];

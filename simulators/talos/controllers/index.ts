@@ -5,6 +5,7 @@
  */
 import { controlPlaneControllers } from "./control-plane-controllers.ts";
 import type { Controller } from "./controller.ts";
+import { etcdControllers } from "./etcd-controllers.ts";
 import { extensionControllers } from "./extension-controllers.ts";
 import { kernelControllers } from "./kernel-controllers.ts";
 import { kubeletControllers } from "./kubelet-controllers.ts";
@@ -20,6 +21,7 @@ export const controllers: readonly Controller[] = [
   volumeController,
   ...extensionControllers,
   ...kubeletControllers,
+  ...etcdControllers,
   ...controlPlaneControllers,
   ...podControllers,
   ...manifestControllers,

@@ -1,8 +1,8 @@
 /** The kubelet's address and settings. The kubelet restarts when its KubeletSpec changes. */
 import { textsIn, valueAt } from "../../config-view.ts";
 import { readComponents } from "../../kubernetes/controllers/read-components.ts";
-import { asObject, asText, without } from "../../kubernetes/objects/json.ts";
-import { inSubnet } from "../state/in-subnet.ts";
+import { asObject, without } from "../../kubernetes/objects/json.ts";
+import { hostOf, listOwnAddresses, matchesSubnets } from "./own-addresses.ts";
 import type { Controller, ControllerContext } from "./controller.ts";
 import { decodeStrictly } from "./decode-strictly.ts";
 import { kubeletShape } from "./kubernetes-shapes.ts";
@@ -25,24 +25,17 @@ function writeNodeIpConfig({ machine, config, put }: ControllerContext): undefin
 }
 
 /** If no address matches, the controller doesn't fail, and the old choice stays. */
-function chooseNodeIp({ machine, outputs, put }: ControllerContext): undefined {
+function chooseNodeIp(context: ControllerContext): undefined {
+  const { machine, outputs, put } = context;
   const subnets = textsIn(outputs.get(nodeIpConfigs, "kubelet")?.spec["validSubnets"]);
-  const own = outputs.list("AddressStatuses.net.talos.dev").map(({ spec }) => hostOf(asText(spec["address"])));
-  const matching = [machine.address, ...own].find((address) => matches(address, subnets));
+  const matching = listOwnAddresses(context).find((address) => matchesSubnets(address, subnets));
 
   // A loopback address only stands in for a real one, so we believe the first config about the machine's network.
   const network = hostOf(subnets.find((subnet) => !subnet.startsWith("!")) ?? "");
   machine.leasedAddress ??= matching ?? network;
 
-  const chosen = matching ?? [machine.leasedAddress].find((address) => matches(address, subnets));
+  const chosen = matching ?? [machine.leasedAddress].find((address) => matchesSubnets(address, subnets));
   if (chosen !== undefined) put(nodeIps, { id: "kubelet", spec: { addresses: [chosen] } });
-}
-
-const hostOf = (prefix: string): string => prefix.replace(/\/\d+$/, "");
-
-/** The last subnet that contains the address decides. One that starts with `!` excludes it. */
-function matches(address: string, subnets: readonly string[]): boolean {
-  return subnets.findLast((subnet) => inSubnet(address, subnet.replace("!", "")))?.startsWith("!") === false;
 }
 
 function writeKubeletSpec({ machine, config, outputs, put }: ControllerContext): string | undefined {

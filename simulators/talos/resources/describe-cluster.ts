@@ -41,8 +41,8 @@ export const clusterDescribers = {
     const memberID = member.id.toString(16).padStart(16, "0");
     return [describeResource("EtcdMembers.etcd.talos.dev", "local", { memberID })];
   }),
-  "EtcdSpecs.etcd.talos.dev": configured(({ role, hostname: name, address }) =>
-    role === "controlplane"
+  "EtcdSpecs.etcd.talos.dev": configured(({ role, profile, hostname: name, address }) =>
+    role === "controlplane" && !isAtLeast(profile, "1.15")
       ? [describeResource("EtcdSpecs.etcd.talos.dev", "etcd", { name, advertisedAddresses: [address] })]
       : [],
   ),

@@ -2,6 +2,7 @@
 
 import type { EffectName } from "../../talos/changes/effect-table.ts";
 import { findControllerMismatches } from "./controller-mismatches.ts";
+import { findEtcdMismatches } from "./etcd-mismatches.ts";
 import { findManifestMismatches, findNodeMismatches } from "./kubernetes-mismatches.ts";
 import type { Mismatch, MismatchSource } from "./mismatch.ts";
 import { findNetworkMismatches } from "./network-mismatches.ts";
@@ -14,6 +15,7 @@ import { withoutConfigData } from "./without-config-data.ts";
 const finders: Partial<Record<EffectName, (source: MismatchSource) => Promise<readonly Mismatch[]>>> = {
   kubelet: findKubeletMismatches,
   "control-plane": findControlPlaneMismatches,
+  etcd: findEtcdMismatches,
   "static-pods": findStaticPodMismatches,
   node: findNodeMismatches,
   manifests: findManifestMismatches,

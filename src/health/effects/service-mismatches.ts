@@ -49,7 +49,7 @@ const failureCause = (id: string, { updatedAt }: TalosResource) => `${id} fails 
  * Checks that a running service started after its config last changed.
  * Even a healthy service gets a mismatch, in the state `past`. It only counts if a later check finds another start.
  */
-function compareStart(
+export function compareStart(
   title: string,
   id: string,
   config: TalosResource,
@@ -84,12 +84,13 @@ async function findNodeIpMismatches(source: MismatchSource): Promise<readonly Mi
 
   const { validSubnets, excludeSubnets } = filter.spec;
   const rules = [...(validSubnets ?? []), ...(excludeSubnets ?? []).map((subnet) => `!${subnet}`)];
-  // A rule such as `!10.0.0.5/32` excludes addresses. The last matching rule decides.
-  const isValid = (address: string) => {
-    const lastMatch = rules.findLast((rule) => isInSubnet(address, rule.replace(/^!/, "")));
-    return lastMatch !== undefined && !lastMatch.startsWith("!");
-  };
-  if ((nodeIps.spec.addresses ?? []).every(isValid)) return [];
+  if ((nodeIps.spec.addresses ?? []).every((address) => matchesSubnets(address, rules))) return [];
 
   return [openMismatch("no address of the node is valid for the kubelet", `nodeIP ${rules.join(" ")}`)];
+}
+
+/** Checks an address against Talos' subnet rules. One such as `!10.0.0.5/32` excludes it. The last match decides. */
+export function matchesSubnets(address: string, rules: readonly string[]): boolean {
+  const lastMatch = rules.findLast((rule) => isInSubnet(address, rule.replace(/^!/, "")));
+  return lastMatch !== undefined && !lastMatch.startsWith("!");
 }

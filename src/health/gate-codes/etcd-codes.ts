@@ -27,7 +27,7 @@ export const etcdCodes = {
     isSurprise: false,
     areas: [],
     severity: "error; info if you have accepted it",
-    when: "the only control plane node would go down",
+    when: "the only control plane node, or its etcd, would go down",
     fix: "Add `--accept-downtime`.",
   },
   etcd_degraded: {

@@ -60,9 +60,9 @@ function gateRemainingQuorum(
   return losesRedundancy ? [noRedundancyWarning(node, remaining, evidence)] : [];
 }
 
-function gateDowntime({ node, pausesEtcd }: NodeIntent, { traits, consents }: OperationIntent): readonly GateFinding[] {
-  const effect = pausesEtcd ? "pause during the defragmentation" : "go down with it";
-  const message = `${node.name} is the only control plane node: etcd and the Kubernetes API ${effect}`;
+function gateDowntime(planned: NodeIntent, { traits, consents }: OperationIntent): readonly GateFinding[] {
+  const { node } = planned;
+  const message = `${node.name} is the only control plane node: etcd and the Kubernetes API ${describeDowntime(planned)}`;
   const evidence = [`${node.name}: 1 of 1 members`];
   if (consents.acceptDowntime)
     return [{ code: "downtime_not_accepted", severity: "info", message, evidence, node: node.name }];
@@ -72,6 +72,11 @@ function gateDowntime({ node, pausesEtcd }: NodeIntent, { traits, consents }: Op
     : "";
   const hint = `To proceed, run \`<command> --accept-downtime\`.${setting}`;
   return [{ code: "downtime_not_accepted", severity: "error", message, evidence, hint, node: node.name }];
+}
+
+function describeDowntime({ disrupts, pausesEtcd, restartsEtcd }: NodeIntent): string {
+  if (pausesEtcd) return "pause during the defragmentation";
+  return restartsEtcd && !disrupts ? "are down while etcd restarts" : "go down with it";
 }
 
 function lastMemberError({ name }: Node): GateFinding {

@@ -2,7 +2,8 @@
 
 import type { Node } from "../../desired/cluster/cluster.ts";
 import { presentIn } from "../absent-workers.ts";
-import { etcdMembers } from "../etcd-members.ts";
+import { isApiDown } from "../api-outage.ts";
+import { etcdMembers, etcdOf } from "../etcd-members.ts";
 import { withoutSpaceAlarm } from "../etcd-space.ts";
 import { asWarning, type GateFinding } from "../gate.ts";
 import type { NodeIntent, OperationIntent } from "../intent.ts";
@@ -55,7 +56,10 @@ export function gateNode(
   }
 
   if (planned.disrupts) return [...findings, ...gateDisruption(observation, observed, planned, intent)];
-  if (planned.pausesEtcd) return [...findings, ...gateEtcdLoss(observation.nodes, planned, intent)];
+  // A member that is down during an outage has no vote to lose, and the new settings may be its repair.
+  const isMemberLost = etcdOf(observed) === undefined && isApiDown(observation);
+  const stopsMember = planned.pausesEtcd || (planned.restartsEtcd && !isMemberLost);
+  if (stopsMember) return [...findings, ...gateEtcdLoss(observation.nodes, planned, intent)];
   return [...findings, ...gateLiveApply(observation, planned, intent)];
 }
 

@@ -1,5 +1,6 @@
 import type { Node, RebootMode } from "../../desired/cluster/cluster.ts";
 import { sha256 } from "../../diff/digest-plan.ts";
+import { etcdSources } from "../../health/etcd-members.ts";
 import { UserError } from "../../shared/errors.ts";
 import { plural } from "../../shared/plain-text.ts";
 import { hasFeature } from "../../talos/releases.ts";
@@ -25,7 +26,9 @@ export interface ApplyOptions {
  */
 export function applyConfig(node: Node, change: ConfigChange, options: ApplyOptions): NodeTask {
   const reboots = options.mode === "auto" && !change.unchanged && change.reboot.kind !== "none";
-  const restartsApiServer = !reboots && options.mode !== "staged" && change.restarts.includes("kube-apiserver");
+  const isAppliedLive = !reboots && options.mode !== "staged";
+  const restartsApiServer = isAppliedLive && change.restarts.includes("kube-apiserver");
+  const restartsEtcd = isAppliedLive && change.restartsEtcd;
   const isActivated = !change.unchanged && options.mode !== "staged";
   const isTried = options.mode === "try" || (options.mode === "auto" && !reboots && !change.hasStagedConfig);
   const networkChange = isTried ? "tried" : "untried";
@@ -33,7 +36,7 @@ export function applyConfig(node: Node, change: ConfigChange, options: ApplyOpti
   const expectedConfig = change.unchanged ? change.live : change.config;
 
   return {
-    intent: { node, disrupts: reboots, drains: reboots, leavesEtcd: false, restartsApiServer },
+    intent: { node, disrupts: reboots, drains: reboots, leavesEtcd: false, restartsApiServer, restartsEtcd },
     unchanged: change.unchanged && !change.unsaved,
     summary: summarize(change, options, reboots),
     changes: change.changes,
@@ -51,6 +54,7 @@ export function applyConfig(node: Node, change: ConfigChange, options: ApplyOpti
     },
     run: async (context, status) => {
       if (status === "started") return resumeTry(context, expectedConfig);
+      if (restartsEtcd) await prepareEtcdRestart(context);
       if (options.mode === "try") return tryConfig(context, change, options.revertAfterSeconds);
       if (options.mode === "staged") return applyWith(context, change, "staged");
       if (options.mode === "no-reboot") return applyAndVerify(context, change);
@@ -60,6 +64,13 @@ export function applyConfig(node: Node, change: ConfigChange, options: ApplyOpti
       return applyWithoutReboot(context, change);
     },
   };
+}
+
+/** Takes the snapshot that is due, unless etcd is down everywhere. Another member may fail meanwhile, so gates follow. */
+async function prepareEtcdRestart(context: NodeContext): Promise<void> {
+  if (etcdSources(context.observation.nodes).length > 0) await context.snapshot();
+  await context.endPreparation();
+  await context.gate();
 }
 
 async function applyWithPlannedReboot(context: NodeContext, change: ConfigChange, mode: RebootMode): Promise<void> {
@@ -84,16 +95,18 @@ async function applyAndVerify(context: NodeContext, change: ConfigChange): Promi
 }
 
 function summarize(
-  { unchanged, unsaved, changes, reboot }: ConfigChange,
+  { unchanged, unsaved, changes, reboot, restartsEtcd }: ConfigChange,
   { mode, rebootMode, skipsDrain, revertAfterSeconds }: ApplyOptions,
   reboots: boolean,
 ): string {
   if (unsaved) return "saves the active config, replacing a different one on disk";
   if (unchanged) return "already has the desired config";
 
-  const what = plural(changes.length, "change");
-  if (reboots) return `${what}, ${skipsDrain ? "no drain" : "drains"}, ${describeReboot(rebootMode)}`;
-  if (mode === "staged") return `${what}, active after the next reboot`;
+  const count = plural(changes.length, "change");
+  if (reboots) return `${count}, ${skipsDrain ? "no drain" : "drains"}, ${describeReboot(rebootMode)}`;
+  if (mode === "staged") return `${count}, active after the next reboot`;
+
+  const what = restartsEtcd ? `${count}, restarts etcd` : count;
   if (mode === "try")
     return `${what}, in try mode: kept if the node stays healthy, otherwise rolled back after ${revertAfterSeconds} seconds plus the stabilization time`;
   return reboot.kind === "manual" ? `${what}, partly active only after a reboot` : `${what}, without a reboot`;

@@ -4,6 +4,7 @@ import { requireConfigs } from "../../desired/cluster/require-configs.ts";
 import { changesOnlyInstaller } from "../../diff/changes-only-installer.ts";
 import { compareImages } from "../../diff/compare-images.ts";
 import { expectEffects } from "../../diff/effects.ts";
+import { restartsEtcd } from "../../diff/forecast-etcd-restart.ts";
 import { forecastRestarts } from "../../diff/forecast-restarts.ts";
 import { changesNetwork } from "../../diff/network-changes.ts";
 import type { Redactor } from "../../diff/redaction/create-redactor.ts";
@@ -70,6 +71,7 @@ function configChange(node: Node, nodeInputs: NodeInputs): ConfigChange {
     changes: listChanges(documents),
     isInert: changesOnlyInstaller(documents),
     restarts: forecastRestarts(documents, node.role),
+    restartsEtcd: restartsEtcd(documents, { ...configs.live, role: node.role, desired: configs.desired.config }),
     effects: expectEffects(documents, { ...configs.live, role: node.role, awaitsImage }),
     changesNetwork: changesNetwork(documents),
     hasStagedConfig: nodeInputs.facts?.stagedConfig === true,

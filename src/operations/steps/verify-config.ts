@@ -22,6 +22,8 @@ export interface ConfigChange {
   readonly changes: readonly string[];
   /** The Kubernetes components that the change restarts. */
   readonly restarts: readonly Component[];
+  /** Talos restarts the node's etcd member as soon as the config is active. */
+  readonly restartsEtcd: boolean;
   /** The change only affects the installer, not the running system. */
   readonly isInert?: boolean;
   readonly effects: ExpectedEffects;

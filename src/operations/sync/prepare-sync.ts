@@ -264,7 +264,8 @@ function combineRounds(
   const { version, ...target } = tasks.findLast(({ intent }) => intent.target)?.intent.target ?? {};
   const upgradesApiServer = node.role === "controlplane" && forecasts.some(({ round }) => round.kind === "kubernetes");
   const restartsApiServer = upgradesApiServer || tasks.some(({ intent }) => intent.restartsApiServer);
-  const intent = { node, disrupts, drains: disrupts, leavesEtcd: false, restartsApiServer };
+  const restartsEtcd = tasks.some(({ intent }) => intent.restartsEtcd);
+  const intent = { node, disrupts, drains: disrupts, leavesEtcd: false, restartsApiServer, restartsEtcd };
   return {
     intent: version === undefined ? intent : { ...intent, target },
     unchanged: lines.length === 0,

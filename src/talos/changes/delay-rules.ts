@@ -89,7 +89,7 @@ const listedRules: readonly DelayRule[] = [
   // `machine.disks` is the exception: a controller provisions a new disk as soon as the config is active, which needs
   // no reboot from 1.14 on. See Talos v1.14.0-rc.1, internal/app/machined/pkg/controllers/block/user_disk_config.go.
   { waitsFor: "reboot", fields: ["machine.type", "machine.files", "machine.disks", "machine.env"] },
-  { waitsFor: "reboot", fields: ["cluster.etcd", "EtcdCAConfig", "EtcdMemberConfig"], when: changesEtcd },
+  { waitsFor: "reboot", fields: ["cluster.etcd", "EtcdCAConfig", "EtcdMemberConfig"], when: changesEtcd, until: "restarts-etcd" },
   {
     waitsFor: "reboot",
     fields: ["SecurityProfileConfig"],

@@ -60,6 +60,12 @@ const table = {
     stoppedBy: /^k8s\.(ControlPlane(?!\w+Manifests)|Render)\w+Controller$/,
     isNeededToBoot: true,
   },
+  etcd: {
+    seen: "etcd has restarted with its latest settings, and is a healthy member. Before Talos 1.15, that takes a reboot",
+    fields: ["cluster.etcd", ...kinds("EtcdCA EtcdMember")],
+    stoppedBy: /^etcd\.(Config|PKI|Service|Spec)Controller$/,
+    isNeededToBoot: true,
+  },
   "static-pods": {
     seen: "Each of your own static pods has started with its latest manifest, and is ready",
     fields: ["machine.pods", "KubeStaticPodConfig"],
@@ -127,7 +133,7 @@ const table = {
   boot: {
     seen: "The node is healthy after the reboot or the upgrade that activates the change",
     fields: [
-      ...["version", "debug", "persist", "cluster.etcd", ...kinds("EtcdCA EtcdMember")],
+      ...["version", "debug", "persist"],
       ...below("machine", "type install files disks systemDiskEncryption features.diskQuotaSupport"),
       ...kinds("Environment SecurityProfile Volume UnattendedInstall"),
     ],

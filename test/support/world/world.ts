@@ -1,5 +1,7 @@
 /** An in-memory cluster on a virtual clock: nodes, etcd, Kubernetes and the lock. */
 
+import { viewConfig } from "../../../simulators/config-view.ts";
+import { readEtcdSettings } from "../../../simulators/talos/controllers/etcd-controllers.ts";
 import { BrokenParts, type Defect, defectsIn, type Part, settingsOf } from "../../../simulators/defects.ts";
 import type { InvariantRule } from "../../../simulators/invariants/cluster-invariants.ts";
 import { type ChangeKind, GateWatch } from "../../../simulators/invariants/gate-watch.ts";
@@ -121,6 +123,8 @@ export interface WorldNode {
   memberId: string | undefined;
   /** The number of the etcd cluster whose data is on its disk. */
   etcdData: number | undefined;
+  /** The settings that etcd has started with. Since Talos 1.15, it restarts when they change. */
+  etcdStart: { readonly settings: string; readonly isStarting?: true };
   uploadedSnapshot: boolean;
   /** Labels of the partitions that another system left on its disk. */
   partitions: readonly string[];
@@ -188,6 +192,9 @@ export interface Process {
 }
 
 const componentMs = 12_000;
+const etcdRestartMs = 8_000;
+
+const etcdSettingsOf = (config: Uint8Array) => JSON.stringify(readEtcdSettings(viewConfig(config)));
 const podStatusMs = 15_000;
 const lateMs = 300_000;
 const leaseMs = 15_000;
@@ -323,6 +330,7 @@ export class World {
       endTry: undefined,
       memberId: role === "controlplane" ? `000000000000000${index + 1}` : undefined,
       etcdData: role === "controlplane" ? 1 : undefined,
+      etcdStart: { settings: etcdSettingsOf(Buffer.from(options.config ?? plainConfig)) },
       uploadedSnapshot: false,
       partitions: [],
       registered: true,
@@ -617,6 +625,9 @@ export class World {
     this.isEtcdUpgraded ||= this.nodes.every(hasNewEtcd) && defects.every(({ part }) => part !== "etcd");
     if (this.isEtcdUpgraded && !hasNewEtcd(one)) defects.push({ part: "etcd" });
 
+    this.#followEtcd(one);
+    if (one.etcdStart.isStarting) defects.unshift({ part: "etcd" });
+
     this.#changePods(one, () => one.broken.follow(defects));
     if (this.leaderId === undefined) this.#elect();
 
@@ -632,6 +643,30 @@ export class World {
           this.#setComponent(one, component, { ...starting, ready: true });
       });
     }
+  }
+
+  #followEtcd(one: WorldNode): void {
+    const settings = etcdSettingsOf(one.config);
+    if (settings === one.etcdStart.settings) return;
+
+    const restarts = one.phase === "running" && one.memberId !== undefined && atLeast(one.runs.version, "1.15");
+    const start = { settings, isStarting: restarts || undefined };
+    one.etcdStart = start;
+    if (!restarts) return;
+
+    const others = this.healthy.filter((id) => id !== one.memberId);
+    const losesQuorum = this.hasQuorum && others.length <= this.members.size / 2;
+    if (this.members.size > 1 && losesQuorum) this.violate("quorum-lost", `etcd restarted on ${one.node.name}`);
+
+    const forgetEtcdDefect = () => one.broken.follow([...defectsIn(one.config), ...this.defects(one)].filter(({ part }) => part !== "etcd" && hasPart(one.node, part)));
+    if (!one.broken.has("etcd")) forgetEtcdDefect();
+    this.time.after(etcdRestartMs, () => {
+      if (one.etcdStart !== start) return;
+      one.etcdStart = { settings };
+      if (one.phase !== "running") return;
+      forgetEtcdDefect();
+      this.follow(one);
+    });
   }
 
   #setComponent(one: WorldNode, component: string, running: RunningComponent): void {

@@ -4,10 +4,10 @@ import type { GateFinding } from "../../../health/gate.ts";
 import type { NodeIntent } from "../../../health/intent.ts";
 import type { SnapshotProblem, StoredSnapshot } from "../../ports/snapshot-store.ts";
 
-/** Checks whether to take an etcd snapshot first: a control plane node goes down, is upgraded, or is defragmented. */
+/** Checks whether to take an etcd snapshot first: an etcd member stops or pauses, or its node is upgraded. */
 export function needsSnapshot({ snapshots }: Cluster, changing: readonly NodeIntent[]): boolean {
-  const risksEtcd = ({ node, disrupts, pausesEtcd = false, target }: NodeIntent) =>
-    node.role === "controlplane" && (disrupts || pausesEtcd || target !== undefined);
+  const risksEtcd = ({ node, disrupts, pausesEtcd = false, restartsEtcd = false, target }: NodeIntent) =>
+    node.role === "controlplane" && (disrupts || pausesEtcd || restartsEtcd || target !== undefined);
   return snapshots.beforeControlPlanes && changing.some(risksEtcd);
 }
 

@@ -1,9 +1,11 @@
 import type { Node } from "../../../desired/cluster/cluster.ts";
+import { UserError } from "../../../shared/errors.ts";
 import type { Execution } from "../../execution/execution.ts";
 import { describeLateFailure } from "../../rules/changed-nodes.ts";
 import { hasUnconfirmedChange } from "../../rules/unconfirmed-change.ts";
 import { hasActivated } from "../../state/node-attempt.ts";
-import { type Baseline, baselineOf, isUndoing } from "../../state/operation-record.ts";
+import { type Baseline, baselineOf, isUndoing, waitingCode } from "../../state/operation-record.ts";
+import { beginLateRevert } from "./late-revert.ts";
 import { isLatestNetworkChange } from "./previous-networks.ts";
 import { restorePreviousState } from "./restore-node.ts";
 import { lastTaskOf } from "./revert-node.ts";
@@ -37,7 +39,12 @@ export function beginUndo(alarm: Alarm, execution: Execution): void {
     const revert = { cause: "other-node", failure: message } as const;
     journal.note(node.name, { kind: "revert", ...revert, withNetwork, before: chooseBaseline(node, execution) });
     await earlier?.undoing;
-    await restorePreviousState({ ...revert, task: lastTaskOf(node, execution) }, execution);
+    try {
+      await restorePreviousState({ ...revert, task: lastTaskOf(node, execution), cannotWait: true }, execution);
+    } catch (error) {
+      if (error instanceof UserError && error.code === waitingCode) await beginRevertOfMember(alarm, message, execution);
+      throw error;
+    }
   };
   execution.lateFailure = {
     name: failed.name,
@@ -47,6 +54,13 @@ export function beginUndo(alarm: Alarm, execution: Execution): void {
     // The action `undo` repeats a write that fails here, and reports the error.
     undoing: Promise.allSettled([earlier?.undoing, ...atRisk.map(undo)]),
   };
+}
+
+/** Has the rollout revert the failed node at once, if an undo waits for its etcd member and that takes no reboot. */
+async function beginRevertOfMember({ failed, symptom }: Alarm, failure: string, execution: Execution): Promise<void> {
+  const { revertible } = execution.journal.entry(failed.name) ?? {};
+  const mayRevert = execution.cluster.operations.autoRevert && revertible !== undefined && !revertible.hasRebooted;
+  if (mayRevert && symptom.name === "etcd") await beginLateRevert(failed, { cause: "harm", failure }, execution);
 }
 
 /**

@@ -21,17 +21,19 @@ export function findKeptChange(task: NodeTask, live: LiveNode, boot: string | un
   const fields = rebootsToRevert.filter((field) => !rebootsToApply.includes(field));
   if (fields.length === 0) return undefined;
 
-  const [note] = explainReboot(compare(intent.node, changed, live.config), live.version);
+  const [note] = explainReboot(compareWithLive(intent.node, changed, live.config).documents, live.version);
   const reason = note?.message ?? `Talos keeps the change to ${shortList(fields, 4)} until the node reboots`;
   return { reason, config: sha256(live.config), boot };
 }
 
 /** Lists the fields for which the node has to reboot if it gets this config. */
 export function listRebootFields(node: Node, live: LiveNode, config: Uint8Array): readonly string[] {
-  const forecast = forecastReboot(compare(node, live, config), live.version, live.etcdAddresses);
+  const forecast = forecastReboot(compareWithLive(node, live, config).documents, live.version, live.etcdAddresses);
   return forecast.kind === "none" ? [] : forecast.paths;
 }
 
-function compare(node: Node, live: LiveNode, config: Uint8Array) {
-  return compareConfigs(parseLiveConfig(node, { ...live, config }).config, parseLiveConfig(node, live).config);
+/** Parses a config that the node is to get, and compares it with the node's active config. */
+export function compareWithLive(node: Node, live: LiveNode, config: Uint8Array) {
+  const desired = parseLiveConfig(node, { ...live, config }).config;
+  return { desired, documents: compareConfigs(desired, parseLiveConfig(node, live).config) };
 }

@@ -19,7 +19,7 @@ import { hasOurCordon } from "../../rules/rollout-scope.ts";
 import { parseBootedSystem } from "../../state/booted-system.ts";
 import { mayRebootToRevert } from "../../state/node-attempt.ts";
 import type { RevertCause } from "../../state/node-lifecycle.ts";
-import { openChangeOf, undoesNetwork } from "../../state/operation-record.ts";
+import { openChangeOf, undoesNetwork, waitingCode } from "../../state/operation-record.ts";
 import { uncordonCurrentNode } from "../../steps/disrupt-node.ts";
 import { gateRollback } from "../../steps/gate-rollback.ts";
 import { changedSincePlan } from "../../steps/read-own-config.ts";
@@ -29,6 +29,7 @@ import { saveTriedConfig } from "../../steps/save-tried-config.ts";
 import { verifyNode } from "../../steps/verify-config.ts";
 import { requireReachable } from "../../steps/verify-effects.ts";
 import { type FindRegressions, watchRegressions } from "../../steps/watch-regressions.ts";
+import { awaitEtcdRestart } from "./await-etcd-restart.ts";
 import { readLive } from "./baseline.ts";
 import { createNodeContext } from "./create-node-context.ts";
 import { listRebootFields } from "./forecast-revert.ts";
@@ -41,6 +42,8 @@ export interface Restoration {
   readonly cause: RevertCause;
   /** The message of the failure. */
   readonly failure: string;
+  /** Fails at once if the revert would have to wait for etcd. The caller repeats the revert later. */
+  readonly cannotWait?: true;
 }
 
 /** Extra time to wait for try mode to expire, because a node can restore its config later than announced. */
@@ -57,12 +60,13 @@ export async function restorePreviousState(revert: Restoration, execution: Execu
   try {
     await restore(revert, execution);
   } catch (error) {
-    if (!(error instanceof UserError) || !(await waitForTryModeExpiry(node, execution))) throw error;
+    // A revert that waits has staged the previous config, which ends try mode.
+    if (!(error instanceof UserError) || error.code === waitingCode || !(await waitForTryModeExpiry(node, execution))) throw error;
   }
 }
 
 /** Sends the previous config, then rolls back or reboots the node if that is needed. */
-async function restore({ task, cause, failure }: Restoration, execution: Execution): Promise<void> {
+async function restore({ task, cause, failure, cannotWait }: Restoration, execution: Execution): Promise<void> {
   const context = await openRevertContext(task, execution, observerFor(task.intent.node, execution));
   const { node, before, ports, signal } = context;
   const facts = factsOf(node, context.reading);
@@ -95,6 +99,9 @@ async function restore({ task, cause, failure }: Restoration, execution: Executi
   const isAlreadyActive = Buffer.compare(config, live.config) === 0 && !facts.stagedConfig;
   execution.journal.note(node.name, { kind: "revert", cause, failure, before: baseline });
   if (isAlreadyActive && cause === "other-node") return execution.journal.note(node.name, { kind: "revert-saved" });
+
+  const seconds = cannotWait ? 0 : context.limits.rebootSeconds;
+  if (strategy === "apply") await awaitEtcdRestart(context, { live, config, seconds }, execution);
 
   // Send the previous config before the drain, so that an interruption can no longer lose the config.
   await context.write({ step: "revert", config: isAlreadyActive ? undefined : config }, async (detail) => {
@@ -212,7 +219,7 @@ async function waitForTryModeExpiry(node: Node, execution: Execution): Promise<b
  * @returns a sentence about the node's state, and a hint if it still has the new config
  */
 export async function verifyRevert(task: NodeTask, execution: Execution): Promise<Problem> {
-  const reverted = verifyingOnlyControllers(await openRevertContext(task, execution));
+  const reverted = withFewerEffects(await openRevertContext(task, execution));
   noteStalePods(reverted, reverted.before?.probeTargets?.at, execution);
 
   const findAll = watchRegressions(reverted.node, reverted.before, execution);
@@ -236,8 +243,14 @@ export async function verifyRevert(task: NodeTask, execution: Execution): Promis
   return { message: `${node.name} was rolled back to ${target}, and is healthy again` };
 }
 
-/** Limits the verification of effects to the controllers, because the previous config may never have taken effect. */
-function verifyingOnlyControllers(context: NodeContext): NodeContext {
+/**
+ * Limits the verification of effects, because the previous config may never have taken effect. What remains is the
+ * controllers, and etcd, whose restart has to be over before the next member's.
+ */
+function withFewerEffects(context: NodeContext): NodeContext {
   const { before } = context;
-  return before?.effects ? { ...context, before: { ...before, effects: { ...before.effects, names: [] } } } : context;
+  if (before?.effects === undefined) return context;
+
+  const names = before.effects.names.filter((name) => name === "etcd");
+  return { ...context, before: { ...before, effects: { ...before.effects, names } } };
 }

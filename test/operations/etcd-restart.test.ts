@@ -1,0 +1,149 @@
+/** Talos 1.15 restarts etcd as soon as its settings change. The world fails a test if that costs the quorum. */
+
+import { describe, expect, it } from "vitest";
+import { atStep } from "../support/world/at-step.ts";
+import { nodesNamed } from "../support/world/lacking.ts";
+import { operateScene, type SceneOptions } from "../support/world/operate-scene.ts";
+import { needsNoReboot, syncing } from "../support/world/sync-configs.ts";
+
+const talos = "v1.15.0";
+const etcd = (settings: string) => `  etcd: { ca: { crt: YQ==, key: Yg== }, ${settings} }\n`;
+const live = { talos, machine: "  type: controlplane\n", documents: etcd("") };
+const flag = (name: string) => etcd(`extraArgs: { ${name}: changed }`);
+
+async function changingEtcd(documents = flag("log-level"), options: SceneOptions = {}) {
+  const nodes = nodesNamed("m1", "m2", "m3");
+  const scene = await operateScene({ nodes, ...syncing(live, { documents }), ...options });
+  const { world } = scene;
+  const changed = () => world.nodes.filter(({ config }) => /changed/.test(String(config))).map(({ node }) => node.name);
+  return { ...scene, changed };
+}
+
+const activatingCommands = ["sync", "apply all", "apply all --mode no-reboot", "apply all --mode try"];
+
+describe.each(activatingCommands)("%s", (line) => {
+  it("restarts one member at a time, after a snapshot, and promises neither a reboot nor a delay", async () => {
+    const { world, operate, changed } = await changingEtcd(undefined, { settings: "    snapshots: { beforeControlPlanes: true }\n" });
+
+    const result = await operate(line);
+
+    expect(result?.progress.state).toBe("succeeded");
+    expect([changed(), world.snapshots]).toEqual([["m1", "m2", "m3"], 1]);
+    expect(world.log.filter((entry) => /^(reboot|cordon)/.test(entry))).toEqual([]);
+    expect(result?.prepared.nodes[0]?.summary).toContain("restarts etcd");
+    expect(result?.prepared.findings.map(({ code }) => code)).not.toContain("reboot_needed");
+  });
+
+  it("stops a bad flag at the first node, and reverts it", async () => {
+    const { world, operate, changed } = await changingEtcd(flag("no-such-flag"));
+
+    expect(await operate(line)).toHaveProperty("progress.reason.code", "canary_failed");
+    expect([changed(), world.healthy.length]).toEqual([[], 3]);
+    expect(new Set(world.log.flatMap((entry) => /^apply-\S+ (.*)/.exec(entry)?.[1] ?? [])).size).toBe(1);
+  });
+
+  it("restarts no member that the quorum depends on, whatever is allowed", async () => {
+    const { world, prepare } = await changingEtcd();
+    world.defects = ({ node }) => (node.name === "m3" ? [{ part: "etcd" }] : []);
+    world.follow(world.at("m3"));
+    await world.time.elapse(1000);
+
+    const { findings } = await prepare(`${line.replace(/ all|$/, " m1")} --allow unhealthy-nodes`);
+
+    expect(findings).toContainEqual(expect.objectContaining({ code: "etcd_quorum", severity: "error" }));
+  });
+
+  it("needs consent for the only member, and repairs it after a bad flag", async () => {
+    const { world, prepare, operate, changed } = await changingEtcd(flag("no-such-flag"), { nodes: nodesNamed("m1") });
+
+    expect((await prepare(line)).findings).toContainEqual(
+      expect.objectContaining({ code: "downtime_not_accepted", severity: "error" }),
+    );
+    expect(await operate(`${line} --accept-downtime`)).toHaveProperty("progress.reason.code", "canary_failed");
+    expect([changed(), world.healthy.length]).toEqual([[], 1]);
+  });
+});
+
+describe("the plan", () => {
+  const link = (address: string) => `  network: { interfaces: [{ interface: eth0, addresses: [${address}] }] }\n`;
+  const subnets = etcd("advertisedSubnets: [10.0.0.0/24]");
+
+  it.each([
+    { name: "a new image", restarts: true, to: { documents: etcd("image: registry.k8s.io/etcd:v3.7.9") } },
+    { name: "a first subnet", restarts: true, to: { documents: subnets } },
+    { name: "a new hostname", restarts: true, to: { machine: "  network: { hostname: other }\n" } },
+    { name: "an address in etcd's subnet", restarts: true, from: subnets, to: { machine: link("10.0.0.99/24") } },
+    { name: "the current address", restarts: false, from: subnets, to: { machine: link("10.0.0.1/24") } },
+    { name: "an address elsewhere", restarts: false, from: subnets, to: { machine: link("10.9.0.1/24") } },
+    { name: "an address without subnets", restarts: false, to: { machine: link("10.0.0.99/24") } },
+    { name: "the current hostname", restarts: false, to: { machine: "  network: { hostname: m1.lan }\n" } },
+    { name: "a sysctl", restarts: false, from: flag("a"), to: { machine: needsNoReboot } },
+  ])("restarts etcd for $name: $restarts", async ({ from, to, restarts }) => {
+    const { prepare } = await operateScene(syncing({ talos, documents: from }, to));
+
+    const { nodes } = await prepare("apply m1");
+
+    expect(nodes[0]?.summary.includes("restarts etcd")).toBe(restarts);
+  });
+
+  it.each([
+    { version: "v1.14.8", line: "apply m1", summary: "reboots" },
+    { version: talos, line: "apply m1 --mode staged", summary: "active after the next reboot" },
+  ])("of $line on $version says: $summary", async ({ version, line, summary }) => {
+    const { prepare } = await operateScene(syncing({ talos: version }, { documents: flag("a") }));
+
+    expect((await prepare(line)).nodes[0]?.summary).toContain(summary);
+  });
+});
+
+it("waits for a member that fails during the snapshot", async () => {
+  const { world, operate, changed } = await changingEtcd(undefined, { settings: "    snapshots: { beforeControlPlanes: true }\n" });
+  const onOperation = ({ steps }: { steps: readonly { name: string }[] }) => {
+    if (steps.at(-1)?.name === "snapshot") world.goDown(world.at("m1"), "off");
+  };
+
+  await operate("sync", { onOperation });
+
+  expect(changed()).toEqual([]);
+});
+
+it("sync repairs two members that a bad flag has stopped", async () => {
+  const configs = syncing({ ...live, documents: flag("no-such-flag") }, live);
+  const { world, operate } = await changingEtcd(undefined, configs);
+  world.at("m3").config = Buffer.from(configs.desired);
+  for (const name of ["m1", "m2"]) world.follow(world.at(name));
+  await world.time.elapse(60_000);
+
+  const result = await operate("sync");
+
+  expect([result?.progress.reason, world.healthy.length]).toEqual([undefined, 3]);
+});
+
+describe.each(["sync", "apply all --mode no-reboot"])("the revert in %s", (line) => {
+  it("restores a member that has failed late before it restarts the next one", async () => {
+    const { world, operate, changed } = await changingEtcd();
+    world.defects = ({ config }) => (/changed/.test(String(config)) ? [{ part: "etcd", afterMs: 70_000 }] : []);
+    let fewestHealthy = 3;
+    const count = () => {
+      fewestHealthy = Math.min(fewestHealthy, world.healthy.length);
+      world.time.after(500, count);
+    };
+    count();
+
+    const result = await operate(line);
+
+    expect(result?.progress.reason?.code).toBe("canary_failed");
+    expect([changed(), fewestHealthy]).toEqual([[], 2]);
+  });
+
+  it("leaves etcd running while the quorum depends on it, also after try mode would have ended", async () => {
+    const { world, operate, changed } = await changingEtcd();
+    const loseOther = () => world.time.after(20_000, () => world.goDown(world.at("m2"), "off"));
+
+    const result = await operate(line, atStep("m3", "verify", loseOther));
+    await world.time.elapse(3_600_000);
+
+    expect(result?.progress.reason?.message).toContain("quorum");
+    expect([changed(), world.violations]).toEqual([["m2", "m3"], []]);
+  });
+});
