@@ -231,6 +231,9 @@ export class SimulatedNode {
         return hasRbac();
       },
       forwards: machine.role === "controlplane",
+      get version() {
+        return machine.version;
+      },
       get profile() {
         return machine.profile;
       },

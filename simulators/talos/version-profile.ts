@@ -84,6 +84,14 @@ export function versionProfile(version: string): VersionProfile {
   return profile;
 }
 
+/** Checks for a change that was backported, given the first patch release with it in each minor release. */
+export function hasBackport(version: string, firstPatches: Readonly<Record<TalosMinor, number>>): boolean {
+  const profile = versionProfile(version);
+  const firstPatch = firstPatches[profile.minor];
+  if (firstPatch !== undefined) return Number.parseInt(version.split(".")[2] ?? "0", 10) >= firstPatch;
+  return Object.keys(firstPatches).every((minor) => isAtLeast(profile, minor as TalosMinor)); // keys lose their type
+}
+
 export function isAtLeast(profile: VersionProfile, minimum: TalosMinor): boolean {
   return Number(profile.minor.slice(2)) >= Number(minimum.slice(2));
 }

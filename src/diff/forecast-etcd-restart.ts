@@ -39,7 +39,10 @@ export function restartsEtcd(documents: readonly DocumentDiff[], target: Target)
   if (listAdded(live, desired, hostnamePlaces).some(renames)) return true;
 
   const isNew = (value: FoundValue) => isSecret(value.node) || !target.etcdAddresses?.includes(hostOf(value));
-  const addresses = [...listAdded(live, desired, addressPlaces).filter(isNew), ...listAdded(desired, live, addressPlaces)];
+  const addresses = [
+    ...listAdded(live, desired, addressPlaces).filter(isNew),
+    ...listAdded(desired, live, addressPlaces),
+  ];
   return addresses.some((address) => mayListenOn(address, target.desired));
 }
 
@@ -59,7 +62,9 @@ function listAdded(before: MachineConfig, after: MachineConfig, places: readonly
 function mayListenOn(address: FoundValue, config: MachineConfig): boolean {
   const listened = valuesAt(config, "cluster.etcd.listenSubnets.*");
   const subnets = listened.length > 0 ? listened : valuesAt(config, "cluster.etcd.advertisedSubnets.*");
-  return subnets.some(({ node, text }) => isSecret(node) || isSecret(address.node) || isInSubnet(hostOf(address), text));
+  return subnets.some(
+    ({ node, text }) => isSecret(node) || isSecret(address.node) || isInSubnet(hostOf(address), text),
+  );
 }
 
 const hostOf = ({ text }: FoundValue) => text.replace(/\/\d+$/, "");

@@ -35,6 +35,12 @@ const listedRules: readonly RestartRule[] = [
       "KubeAuthorizerConfig",
     ],
   },
+  // The API server has an SELinux level of its own, and reads etcd's CAs when it starts.
+  // See Talos v1.15.0, internal/app/machined/pkg/controllers/k8s/control_plane.go, and hack/release.toml.
+  {
+    restarts: ["kube-apiserver"],
+    fields: ["SecurityProfileConfig.selinuxCategories", "EtcdCAConfig.acceptedCAs"],
+  },
   {
     restarts: ["kube-controller-manager"],
     fields: ["cluster.controllerManager", "KubeControllerManagerConfig"],

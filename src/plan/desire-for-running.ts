@@ -83,6 +83,6 @@ function needsUpgrade(version: string): Note {
     code: "patches_need_upgrade",
     severity: "warning",
     message: `The patches are valid for the Talos version in Git, but not for the running ${version}`,
-    hint: "Run `sync` instead. It upgrades the node first.",
+    hint: "Run `sync`, which upgrades the node before it applies the config.",
   };
 }

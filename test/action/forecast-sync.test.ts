@@ -3,12 +3,12 @@
 import { describe, expect, it } from "vitest";
 import { describePlan } from "../../src/action/plan-phase/describe-plan.ts";
 import { forecastSync } from "../../src/action/plan-phase/forecast-sync.ts";
+import { presentDiff } from "../../src/action/plan-phase/present-diff.ts";
 import { errorsOf } from "../../src/health/gate.ts";
 import type { ImageRegistry } from "../../src/health/probes.ts";
 import { planChanges } from "../../src/plan/plan-changes.ts";
 import { inComment } from "../../src/report/complete-hint.ts";
 import { completeFindings } from "../../src/report/operation/operation-plan.ts";
-import { renderComment } from "../../src/report/plan/render-comment.ts";
 import { isBlocking } from "../../src/report/render-findings.ts";
 import { escapeMarkdown, hintText } from "../../src/report/text/escape-markdown.ts";
 import { UserError } from "../../src/shared/errors.ts";
@@ -91,8 +91,26 @@ async function openPull({ parts = {}, settings = "", prepare, registry }: State,
   const { connector, access } = inMemory(job.connector, world);
   Object.assign(access.registry, registry);
   const forecast = await forecastSync(diff, selection, { ...job, connector, repository });
-  return { ...scene, comment: renderComment(diff.safe, { forecast }).join("") };
+  const { check, comment } = presentDiff({ ...diff, review: { forecast } }, job.inputs, job.publisher);
+  return { ...scene, check, comment: comment.join("") };
 }
+
+describe("the check of a blocked sync", () => {
+  const desire = (desired: string) => (scene: Scene) => Object.assign(scene.repository, { desired });
+
+  it.each<[string, State]>([
+    ["Invalid config", { prepare: desire(`${upgrade.desired}  etcd: { extraArgs: { data-dir: /a } }\n`) }],
+    ["v1.13.9", { registry: { hasImage: async () => false } }],
+  ])("fails if only a commit can fix it: %s", async (reason, state) => {
+    const { check } = await openPull(state, "plan");
+    expect(check).toMatchObject({ conclusion: "failure", summary: expect.stringMatching(`blocked:.*${reason}`) });
+  });
+
+  it("doesn't fail for the state of the cluster, which the pull request may repair", async () => {
+    const { check, comment } = await openPull({ parts: { m2: "etcd", m3: "etcd" } }, "plan");
+    expect([comment.includes("Blocked"), check.conclusion]).toEqual([true, "success"]);
+  });
+});
 
 const withoutIds = (text: string) => text.replaceAll(/@plan-\w+/g, "@plan");
 

@@ -14,6 +14,12 @@ test.each<[string, Role, readonly string[]]>([
   ["cluster: { controllerManager: { extraArgs: { v: x } } }", "controlplane", ["kube-controller-manager"]],
   ["cluster: { scheduler: { extraArgs: { v: x } } }", "controlplane", ["kube-apiserver", "kube-scheduler"]],
   ["---\napiVersion: v1alpha1\nkind: KubeAPIServerConfig\nimage: x", "controlplane", ["kube-apiserver"]],
+  [
+    "---\napiVersion: v1alpha1\nkind: SecurityProfileConfig\nselinuxCategories: true",
+    "controlplane",
+    ["kube-apiserver"],
+  ],
+  ["---\napiVersion: v1alpha1\nkind: EtcdCAConfig\nacceptedCAs: [x]", "controlplane", ["kube-apiserver"]],
 ])("forecastRestarts() judges %j on a %s", (text, role, restarts) => {
   expect(forecastRestarts(compareConfigs(parse(text), parse("")), role)).toEqual(restarts);
 });

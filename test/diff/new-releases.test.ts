@@ -49,15 +49,15 @@ describe("etcd's settings", () => {
     ["documents", "root"],
   ] as const)("from %s to %s", (from, to) => {
     test.each([
-      ["", flags, "manual", []],
-      [flags, "", "manual", []],
-      [flags, `${flags}, advertisedSubnets: [192.0.2.0/24]`, "none", []],
-      ["", "advertisedSubnets: [10.0.0.0/8]", "manual", ["control-plane"]],
-      ["listenSubnets: [192.0.2.0/24]", "", "manual", ["control-plane"]],
-      ["", "extraArgs: {force-new-cluster: true}", "manual", ["control-plane"]],
-      ["image: registry.k8s.io/etcd:v3.7.3", "image: registry.k8s.io/etcd:v3.6.5", "manual", ["downgrade"]],
-    ])("get one verdict for {%s} → {%s}", (before, after, reboot, consents) => {
-      expect(compare(forms[from](before), forms[to](after))).toMatchObject({ reboot, consents });
+      ["", flags, []],
+      [flags, "", []],
+      [flags, `${flags}, advertisedSubnets: [192.0.2.0/24]`, []],
+      ["", "advertisedSubnets: [10.0.0.0/8]", ["control-plane"]],
+      ["listenSubnets: [192.0.2.0/24]", "", ["control-plane"]],
+      ["", "extraArgs: {force-new-cluster: true}", ["control-plane"]],
+      ["image: registry.k8s.io/etcd:v3.7.3", "image: registry.k8s.io/etcd:v3.6.5", ["downgrade"]],
+    ])("get one verdict for {%s} → {%s}", (before, after, consents) => {
+      expect(compare(forms[from](before), forms[to](after))).toMatchObject({ reboot: "none", consents });
     });
   });
 
@@ -67,8 +67,15 @@ describe("etcd's settings", () => {
     ["no CA", "{}"],
   ])("need a consent for %s", (_, after) => {
     for (const before of [inRoot(), inDocuments()])
-      expect(compare(before, after)).toMatchObject({ reboot: "manual", consents: ["keys"] });
+      expect(compare(before, after)).toMatchObject({ reboot: "none", consents: ["keys"] });
   });
+});
+
+test.each([
+  ["{}", `{}${kind("CPUPartition", 'system: {cpus: "0"}')}`],
+  [`{}${kind("CPUPartition", 'system: {cpus: "0"}')}`, `{}${kind("CPUPartition", 'system: {cpus: "0-1"}')}`],
+])("a CPU partition needs a reboot: %j ↔ %j", (one, other) => {
+  expect([compare(one, other).reboot, compare(other, one).reboot]).toEqual(["manual", "manual"]);
 });
 
 describe("validateConfig()", () => {
@@ -130,6 +137,8 @@ describe("the release notes", () => {
   const all = (config: string, more?: Partial<LiveNode>) => notesOn("v1.13.9", "v1.15.0", config, more);
   const having = (name: string) => ({ extensions: [{ name, version: "1" }] });
   const link = (fields: string) => root("machine.network.interfaces", `[{interface: eth0, ${fields}}]`);
+  const encrypted = (stem: string, name: string, key: string) =>
+    kind(stem, `name: ${name}, encryption: {keys: [{slot: 0, ${key}: {}}]}`);
   const ipvs = root("cluster.proxy.mode", "ipvs");
   const cri = (content: string) =>
     root("machine.files", `[{path: /etc/cri/conf.d/20-customization.part, content: "${content}"}]`);
@@ -147,6 +156,9 @@ describe("the release notes", () => {
     ["IPVS", ipvs, ipvs + kind("KernelModule", "name: ip_vs")],
     ["IPVS", kind("KubeProxy", "mode: ipvs"), kind("KubeProxy", "mode: ipvs, enabled: false")],
     ["containerd", cri("[metrics]"), cri("[plugins]")],
+    ["TPM key", encrypted("UserVolume", "data", "tpm"), encrypted("UserVolume", "data", "nodeID")],
+    ["TPM key", encrypted("Volume", "IMAGECACHE", "tpm"), encrypted("Volume", "EPHEMERAL", "tpm")],
+    ["metric 20", kind("BGPInstance", "name: fabric"), "{}"],
     ["unused images", "{}", kind("Kubelet", "config: {imageGCHighThresholdPercent: 60}")],
   ])("name %s for %j, but not for %j", (topic, concerned, other) => {
     expect(all(concerned)).toContain(topic);
@@ -157,10 +169,20 @@ describe("the release notes", () => {
     ["LTS driver", having("nonfree-kmod-nvidia"), having("nonfree-kmod-nvidia-production")],
     ["no longer includes the toolkit", having("nvidia-container-toolkit-production"), having("i915")],
     ["multipathd", having("multipath-tools"), {}],
+    ["SELinux", { schematic: "customization: {extraKernelArgs: [enforcing=1]}" }, {}],
     ["lockdown", { secureBoot: true }, {}],
   ])("name %s only for such an image", (topic, concerned, other) => {
     expect(all("{}", concerned)).toContain(topic);
     expect(all("{}", other)).not.toContain(topic);
+  });
+
+  test.each([
+    ["v1.14.8", "v1.14.9", true],
+    ["v1.14.8", "v1.15.0", true],
+    ["v1.14.9", "v1.15.0", false],
+    ["v1.13.14", "v1.14.8", false],
+  ])("name a backported change from %s to %s: %s", (from, to, isNamed) => {
+    expect(notesOn(from, to, encrypted("UserVolume", "data", "tpm")).includes("TPM key")).toBe(isNamed);
   });
 
   test("are only about the minor versions on the way up", () => {

@@ -14,6 +14,7 @@ const inMachine = (line: string) => config.replace("cluster:", `    ${line}\nclu
 const inCluster = (line: string) => `${config}    ${line}\n`;
 const withDocument = (kind: string, lines: string) => `${config}---\napiVersion: v1alpha1\nkind: ${kind}\n${lines}\n`;
 const pod = (spec: string) => inMachine(`pods: [{ apiVersion: v1, kind: Pod, metadata: { name: a }, spec: ${spec} }]`);
+const file = (name: string) => withDocument("EtcFileConfig", `name: ${name}\ncontents: a`);
 const volume = (model: string) =>
   withDocument(
     "UserVolumeConfig",
@@ -79,9 +80,26 @@ it.each([
     bad: inMachine("nodeLabels: { kubernetes.io/os: plan9 }"),
     names: /^kubernetes\.io\/os$/m,
   },
-])("describeMismatches() names $names only for the bad config", async ({ good, bad, names }) => {
+  { version: "v1.14.9", good: file("a.conf"), bad: file("no-such/a.conf"), names: /^no-such\/a\.conf$/m },
+  { version: "v1.15.0", good: file("a.conf"), bad: file("no-such/a.conf"), names: /^no-such\/a\.conf$/m },
+  { version: "v1.15.0", good: file("a.conf"), bad: file("no-such/a.conf"), names: /files\.EtcFileController fails/ },
+  {
+    version: "v1.15.0",
+    good: inCluster("etcd: { advertisedSubnets: [127.0.0.0/8] }"),
+    bad: inCluster("etcd: { advertisedSubnets: [203.0.113.0/24], listenSubnets: [127.0.0.0/8] }"),
+    names: /^advertisedSubnets 203\.0\.113\.0\/24$/m,
+  },
+  {
+    version: "v1.15.0",
+    good: inCluster("etcd: { extraArgs: { log-level: debug } }"),
+    bad: inCluster("etcd: { extraArgs: { feature-gates: A=true } }"),
+    names: /ServiceController fails.*"feature-gates" is not allowed\netcd still has its old config/,
+  },
+])("describeMismatches() names $names only for the bad config", async ({ version, good, bad, names }) => {
   const extensions = [{ name: "nut-client", version: "1" }];
-  const cluster = await startFreeCluster({ nodes: [{ name: "m1", role: "controlplane", config, extensions }] });
+  const cluster = await startFreeCluster({
+    nodes: [{ name: "m1", role: "controlplane", config, extensions, ...(version && { version }) }],
+  });
   const operator = await openOperator(await placeOf(cluster), "laptop");
   onTestFinished(operator.close);
 

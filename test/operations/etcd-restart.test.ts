@@ -23,7 +23,9 @@ const activatingCommands = ["sync", "apply all", "apply all --mode no-reboot", "
 
 describe.each(activatingCommands)("%s", (line) => {
   it("restarts one member at a time, after a snapshot, and promises neither a reboot nor a delay", async () => {
-    const { world, operate, changed } = await changingEtcd(undefined, { settings: "    snapshots: { beforeControlPlanes: true }\n" });
+    const { world, operate, changed } = await changingEtcd(undefined, {
+      settings: "    snapshots: { beforeControlPlanes: true }\n",
+    });
 
     const result = await operate(line);
 
@@ -97,7 +99,9 @@ describe("the plan", () => {
 });
 
 it("waits for a member that fails during the snapshot", async () => {
-  const { world, operate, changed } = await changingEtcd(undefined, { settings: "    snapshots: { beforeControlPlanes: true }\n" });
+  const { world, operate, changed } = await changingEtcd(undefined, {
+    settings: "    snapshots: { beforeControlPlanes: true }\n",
+  });
   const onOperation = ({ steps }: { steps: readonly { name: string }[] }) => {
     if (steps.at(-1)?.name === "snapshot") world.goDown(world.at("m1"), "off");
   };

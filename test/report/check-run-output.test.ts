@@ -16,6 +16,15 @@ describe("checkRunOutput()", () => {
     expect(checkRunOutput(safePlan(name), context).conclusion).toBe(conclusion);
   });
 
+  it("fails for patches that are only valid for the running Talos", () => {
+    const note = {
+      code: "patches_outdated",
+      severity: "warning",
+      message: createRedactor().text("Not ready"),
+    } as const;
+    expect(checkRunOutput({ ...safePlan("no-change"), notes: [note] }, context).conclusion).toBe("failure");
+  });
+
   it("annotates each changed line once, with its nodes and paths", () => {
     const { annotations } = checkRunOutput(safePlan("twelve-nodes"), context);
     expect(annotations.map(({ startLine, title, message }) => [startLine, title, message])).toEqual([

@@ -2,14 +2,14 @@
 import { canonicalSpelling } from "../../../src/talos/fields/canonical-spelling.ts";
 import { viewConfig } from "../../config-view.ts";
 import type { ControlledMachine } from "./controlled-machine.ts";
-import type { Controller } from "./controller.ts";
+import type { Controller, QueueItem } from "./controller.ts";
 import { Outputs } from "./outputs.ts";
 
 const firstBackOffMs = 500;
 const longestBackOffMs = 60_000;
 const mostLogLines = 3000;
 
-const levels = { debug: "\x1b[35mDEBUG\x1b[0m", error: "\x1b[31mERROR\x1b[0m" } as const;
+const levels = { debug: "\x1b[35mDEBUG\x1b[0m", info: "\x1b[34mINFO\x1b[0m", error: "\x1b[31mERROR\x1b[0m" } as const;
 
 export class ControllerRuntime {
   readonly outputs: Outputs;
@@ -22,6 +22,8 @@ export class ControllerRuntime {
   readonly #backOffsMs = new Map<Controller, number>();
   /** These do nothing until their retry, even if their input changes. */
   readonly #failed = new Set<Controller>();
+  /** See cosi-project/runtime v1.17.1, pkg/controller/runtime/internal/qruntime/qruntime.go. */
+  readonly #failingItems = new Map<Controller, QueueItem>();
 
   /** `controllers` run in order, so each comes after those whose resources it reads. */
   constructor(machine: ControlledMachine, controllers: readonly Controller[]) {
@@ -54,6 +56,7 @@ export class ControllerRuntime {
       replace: (type, outputs) => this.outputs.replace(controller.name, type, outputs),
     });
     this.#inputs.set(controller, this.#inputOf(controller));
+    this.#followItem(controller, failure === undefined ? undefined : controller.failingItem?.(this.#machine));
     if (failure === undefined) {
       this.#backOffsMs.delete(controller);
       return;
@@ -64,20 +67,31 @@ export class ControllerRuntime {
     else this.#machine.later(failure.afterMs, () => this.#fail(controller, failure.error));
   }
 
+  #followItem(controller: Controller, item: QueueItem | undefined): void {
+    const earlier = this.#failingItems.get(controller);
+    if (earlier && earlier.id !== item?.id) this.#write("info", "reconcile succeeded", controller, earlier);
+    if (item) this.#failingItems.set(controller, item);
+    else this.#failingItems.delete(controller);
+  }
+
   #fail(controller: Controller, error: string): void {
     const backOffMs = this.#backOffsMs.get(controller) ?? firstBackOffMs;
     this.#backOffsMs.set(controller, Math.min(Math.round(backOffMs * 1.5), longestBackOffMs));
 
     const pause = canonicalSpelling(`${backOffMs}ms`, { kind: "duration" });
-    this.#write("error", "controller failed", controller, { error });
-    this.#write("debug", `restarting controller in ${pause}`, controller);
+    const item = this.#failingItems.get(controller);
+    if (item) this.#write("error", "reconcile failed", controller, { ...item, error, interval: pause });
+    else {
+      this.#write("error", "controller failed", controller, { error });
+      this.#write("debug", `restarting controller in ${pause}`, controller);
+    }
     this.#machine.later(backOffMs, () => this.#retry(controller));
   }
 
   #retry(controller: Controller): void {
     const { revision } = this.outputs;
     this.#failed.delete(controller);
-    this.#write("debug", "controller starting", controller);
+    if (!this.#failingItems.has(controller)) this.#write("debug", "controller starting", controller);
     this.#run(controller);
     if (this.outputs.revision !== revision) this.#machine.changed();
   }

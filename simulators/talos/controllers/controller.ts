@@ -10,9 +10,13 @@ export interface Controller {
   runsOn?(machine: ControlledMachine): boolean;
   /** The controller runs when this value changes. Default: the active config. */
   input?(machine: ControlledMachine): unknown;
+  /** Names the resource that `run` has failed on, if the controller reconciles each resource separately. */
+  failingItem?(machine: ControlledMachine): QueueItem | undefined;
   /** Returns an error if it fails. What it wrote before stays. */
   run(context: ControllerContext): string | SlowFailure | undefined;
 }
+
+export type QueueItem = Readonly<Record<"id" | "namespace" | "type", string>>;
 
 /** The controller keeps trying for `afterMs` before it gives up and logs the error. */
 export interface SlowFailure {

@@ -7,6 +7,7 @@ import { controlPlaneControllers } from "./control-plane-controllers.ts";
 import type { Controller } from "./controller.ts";
 import { etcdControllers } from "./etcd-controllers.ts";
 import { extensionControllers } from "./extension-controllers.ts";
+import { fileControllers } from "./file-controllers.ts";
 import { kernelControllers } from "./kernel-controllers.ts";
 import { kubeletControllers } from "./kubelet-controllers.ts";
 import { manifestControllers } from "./manifest-controllers.ts";
@@ -18,6 +19,7 @@ import { volumeController } from "./volume-controller.ts";
 export const controllers: readonly Controller[] = [
   ...kernelControllers,
   ...networkControllers,
+  ...fileControllers,
   volumeController,
   ...extensionControllers,
   ...kubeletControllers,

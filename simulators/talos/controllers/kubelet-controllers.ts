@@ -2,11 +2,11 @@
 import { textsIn, valueAt } from "../../config-view.ts";
 import { readComponents } from "../../kubernetes/controllers/read-components.ts";
 import { asObject, without } from "../../kubernetes/objects/json.ts";
-import { hostOf, listOwnAddresses, matchesSubnets } from "./own-addresses.ts";
 import type { Controller, ControllerContext } from "./controller.ts";
 import { decodeStrictly } from "./decode-strictly.ts";
 import { kubeletShape } from "./kubernetes-shapes.ts";
 import { refuseManagedFlags } from "./managed-flags.ts";
+import { hostOf, listOwnAddresses, matchesSubnets } from "./own-addresses.ts";
 
 export const kubeletSpecs = "KubeletSpecs.kubernetes.talos.dev";
 const nodeIpConfigs = "NodeIPConfigs.kubernetes.talos.dev";

@@ -24,7 +24,7 @@ const registered: readonly (readonly [namespace: string, suffix: string, names: 
   [
     "controlplane",
     "kubernetes.talos.dev",
-    "APIServerConfigs!1.12 AdmissionControlConfigs!1.15 AuditPolicyConfigs! AuthenticationConfigs@1.14! AuthorizationConfigs!1.12 BootstrapManifestsConfigs ConfigStatuses ControllerManagerConfigs!1.15 Endpoints ExtraManifestsConfigs!1.15 ManifestStatuses Manifests!1.15 SchedulerConfigs!1.15 SecretStatuses",
+    "APIServerConfigs!1.12 AdmissionControlConfigs!1.15 AuditPolicyConfigs! AuthenticationConfigs@1.14! AuthorizationConfigs!1.12 BootstrapManifestsConfigs!1.15 ConfigStatuses ControllerManagerConfigs!1.15 Endpoints ExtraManifestsConfigs!1.15 ManifestStatuses Manifests!1.15 SchedulerConfigs!1.15 SecretStatuses",
   ],
   [
     "cri",
@@ -50,7 +50,7 @@ const registered: readonly (readonly [namespace: string, suffix: string, names: 
   [
     "network",
     "net.talos.dev",
-    "AddressSpecs AddressStatuses BGPInstanceConfigs@1.14!1.15 BGPPeerStatuses@1.14 DNSResolveCaches DNSUpstreams DeviceConfigSpecs! EthernetSpecs EthernetStatuses HardwareAddresses HostDNSConfigs HostnameSpecs HostnameStatuses LinkAliasSpecs@1.12 LinkRefreshes LinkSpecs! LinkStatuses NetworkStatuses NfTablesChains NodeAddressFilters NodeAddressSortAlgorithms NodeAddresses OperatorSpecs! PlatformConfigs@1.12!1.15 ProbeSpecs ProbeStatuses ResolverSpecs ResolverStatuses RouteSpecs RouteStatuses RoutingRuleSpecs@1.13 RoutingRuleStatuses@1.13 StaticHosts@1.14 TimeServerSpecs TimeServerStatuses",
+    "AddressSpecs AddressStatuses BGPInstanceConfigs@1.14!1.15 BGPPeerStatuses@1.14 DNSResolveCaches DNSUpstreams DeviceConfigSpecs! EthernetSpecs EthernetStatuses HardwareAddresses HostDNSConfigs HostnameSpecs HostnameStatuses LinkAliasSpecs@1.12 LinkRefreshes LinkSpecs! LinkStatuses NetworkStatuses NfTablesChains NodeAddressFilters NodeAddressSortAlgorithms NodeAddresses OperatorSpecs! PlatformConfigs@1.12!1.15 ProbeSpecs!1.15 ProbeStatuses ResolverSpecs ResolverStatuses RouteSpecs RouteStatuses RoutingRuleSpecs@1.13 RoutingRuleStatuses@1.13 StaticHosts@1.14 TimeServerSpecs TimeServerStatuses",
   ],
   ["perf", "perf.talos.dev", "CPUStats MemoryStats"],
   [

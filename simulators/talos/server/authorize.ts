@@ -1,6 +1,6 @@
 /** The roles that each method requires, from machined in Talos 1.11 to 1.15. */
 import { Code, ConnectError } from "@connectrpc/connect";
-import { isAtLeast, type VersionProfile } from "../version-profile.ts";
+import { hasBackport, isAtLeast, versionProfile } from "../version-profile.ts";
 
 const readerCalls = [
   "/cluster.ClusterService/HealthCheck",
@@ -44,9 +44,9 @@ export interface Caller {
 }
 
 /** Returns the node's error, or undefined if the call is allowed. */
-export function authorize(path: string, caller: Caller, profile: VersionProfile): ConnectError | undefined {
+export function authorize(path: string, caller: Caller, version: string): ConnectError | undefined {
   const allowed = caller.roles.some(
-    (role) => callsOf(role, profile, caller.maintenance)?.has(path) ?? role === "os:admin",
+    (role) => callsOf(role, version, caller.maintenance)?.has(path) ?? role === "os:admin",
   );
   return allowed ? undefined : notAuthorized();
 }
@@ -56,12 +56,13 @@ export function notAuthorized(): ConnectError {
   return new ConnectError("not authorized", Code.PermissionDenied);
 }
 
-function callsOf(role: string, profile: VersionProfile, maintenance: boolean): ReadonlySet<string> | undefined {
+function callsOf(role: string, version: string, maintenance: boolean): ReadonlySet<string> | undefined {
+  const profile = versionProfile(version);
   switch (role) {
     case "os:operator":
       return operators;
     case "os:reader": {
-      const calls = isAtLeast(profile, "1.15") ? readers : earlierReaders;
+      const calls = hasBackport(version, { "1.13": 11, "1.14": 3 }) ? readers : earlierReaders;
       return maintenance ? new Set([...calls, ...inMaintenance]) : calls;
     }
     case "os:etcd:backup":

@@ -9,6 +9,7 @@ import { endWithError, metadataValues } from "./grpc-wire.ts";
 import type { IncomingCall } from "./node-server.ts";
 
 export interface RoutingNode {
+  readonly version: string;
   readonly profile: VersionProfile;
   readonly maintenance: boolean;
   /** Talos 1.11 can disable RBAC. Every valid certificate then has admin access. */
@@ -97,7 +98,7 @@ const hasPort = (target: string): boolean => /^[^:]*:\d+$|\]:\d+$/.test(target);
 function serveLocally(node: RoutingNode, { request, response, roles }: ForwardedCall): void {
   const isKnown = node.isStreaming(request.url) !== undefined;
   const caller = { roles, maintenance: node.maintenance };
-  const refusal = isKnown ? authorize(request.url, caller, node.profile) : unknownMethod(request.url);
+  const refusal = isKnown ? authorize(request.url, caller, node.version) : unknownMethod(request.url);
   if (refusal === undefined) node.serve(request, response, roles);
   else endWithError(response, refusal);
 }

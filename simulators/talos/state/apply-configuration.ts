@@ -3,6 +3,7 @@ import { Code, ConnectError } from "@connectrpc/connect";
 import { isMap, type YAMLMap } from "yaml";
 import { canonicalSpelling } from "../../../src/talos/fields/canonical-spelling.ts";
 import { findField } from "../../../src/talos/fields/find-field.ts";
+import { hasBackport } from "../version-profile.ts";
 import { applyInMaintenance } from "./apply-in-maintenance.ts";
 import type { ApplyMode, ApplyRequest, ApplyResult } from "./apply-request.ts";
 import { diffConfigs } from "./config-diff.ts";
@@ -30,10 +31,14 @@ export function applyConfiguration(machine: Machine, request: ApplyRequest): App
     );
   }
   if (machine.inMaintenance && !profile.ordinaryMaintenance) return applyInMaintenance(machine, request);
-  if (request.mode !== "TRY") machine.cancelRevert();
+  // Up to Talos 1.14.0, even a dry run or a rejected config ends the timer of try mode.
+  // See Talos v1.14.0 and v1.14.1, internal/app/machined/internal/server/v1alpha1/v1alpha1_server.go.
+  const endsTry = request.mode !== "TRY";
+  if (endsTry && !hasBackport(machine.version, { "1.14": 1 })) machine.cancelRevert();
   const submitted = readSubmitted(machine, request.data);
   const resolution = resolveMode(machine, request.mode, submitted);
   if (request.dryRun) return { mode: resolution.mode, details: describeDryRun(machine, submitted, resolution) };
+  if (endsTry) machine.cancelRevert();
   return store(machine, request, resolution);
 }
 

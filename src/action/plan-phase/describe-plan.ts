@@ -1,6 +1,7 @@
 /** Summarizes the plan of a sync for a pull request's comment: its work, its warnings, and the command to offer. */
 
 import { errorsOf, type GateFinding } from "../../health/gate.ts";
+import { gateTable } from "../../health/gate-codes/gate-table.ts";
 import { isUpgraderConflict } from "../../health/gates/gate-upgraders.ts";
 import { canBeAccepted, listNeededConsents } from "../../health/require-consent.ts";
 import type { OperationPlan } from "../../operations/engine/planning/operation-spec.ts";
@@ -61,6 +62,7 @@ export function describePlan(plan: OperationPlan, context: ForecastContext) {
     warnings: listWarnings(findings, context),
     writeIds: writeIds(objects),
     blockers,
+    faults: findings.filter(isFaultOfRepository).map(({ message }): string => message),
     delays,
   });
 }
@@ -108,6 +110,11 @@ function listWarnings(
       // The evidence of other warnings stays out of the comment, because it has values that were read from the cluster.
       return { ...finding, evidence: [] };
     });
+}
+
+/** Checks for an error that only another commit can fix, because no consent accepts it and no wait ends it. */
+function isFaultOfRepository(finding: GateFinding): boolean {
+  return isBlocking(finding) && !canBeAccepted(finding) && gateTable.get(finding.code)?.isInRepository === true;
 }
 
 const isDelay = (finding: GateFinding) => finding.isAwaited === true && !isBlocking(finding);

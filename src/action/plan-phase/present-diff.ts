@@ -46,7 +46,7 @@ export function presentDiff(
   const hasChanges = changed + withheld + upgrades + files > 0;
   const failsByInput = (failOnChanges && hasChanges) || (failOnUnreachable && safe.nodes.some(isMissing));
   const comment = renderComment(safe, { ...links, ...review });
-  const check = checkRunOutput(safe, links);
+  const check = checkRunOutput(safe, links, review?.forecast?.faults);
   const texts: DiffTexts = {
     comment,
     check: failsByInput ? { ...check, conclusion: "failure" } : check,

@@ -53,7 +53,7 @@ export interface Risks {
   /** One for each rule that the change matches. */
   readonly dangers: readonly Danger[];
   readonly grants: readonly Grant[];
-  /** What a new minor version of Talos changes for this node. */
+  /** What a new version of Talos changes for this node. */
   readonly releaseNotes: readonly Note[];
 }
 

@@ -1,5 +1,5 @@
 /**
- * What a minor release of Talos changes on a node whose config stays the same. Each note says whom it concerns.
+ * What a release of Talos changes on a node whose config stays the same. Each note says whom it concerns.
  * Source: `hack/release.toml` of each release in siderolabs/talos and siderolabs/extensions, and Talos' NVIDIA guide.
  */
 
@@ -8,7 +8,7 @@ import { effectiveConfig, effectiveSettings } from "../../talos/forms/effective-
 import { defaultDhcp, linkForms } from "../../talos/forms/link-forms.ts";
 import { flagOf, writtenAt } from "../../talos/forms/values.ts";
 import { isSecureBootInstaller } from "../../talos/images/image-reference.ts";
-import { parseTalosVersion } from "../../talos/images/talos-version.ts";
+import { atLeast, parseTalosVersion } from "../../talos/images/talos-version.ts";
 import { extensionName } from "../../talos/schematic/compare-schematics.ts";
 import { itemsAt, nodeAt, scalarsOf } from "../../talos/tree/config-node.ts";
 import type { MachineConfig } from "../../talos/tree/machine-config.ts";
@@ -25,7 +25,8 @@ interface Upgrade extends ImagePair {
 }
 
 interface ReleaseNote {
-  readonly minor: number;
+  /** The first release with the change, such as `1.15`, or `1.14.9` for a backport. */
+  readonly since: string;
   /** The rest of a sentence that starts with the release, such as "Talos 1.15". */
   readonly text: string;
   readonly concerns: (upgrade: Upgrade) => boolean;
@@ -35,74 +36,89 @@ const rulePorts = "NetworkRuleConfig:portSelector.ports.*";
 
 const releaseNotes: readonly ReleaseNote[] = [
   {
-    minor: 13,
+    since: "1.13",
     text: "exposes NVIDIA GPUs to pods through CDI. Follow its upgrade guide for the GPU Operator",
     concerns: hasExtension("nvidia-container-toolkit"),
   },
   {
-    minor: 14,
+    since: "1.14",
     text: "applies the search domains from DHCP, also in pods. If one has a wildcard record, set `searchDomains` yourself",
     concerns: usesDhcpSearchDomains,
   },
   {
-    minor: 14,
+    since: "1.14",
     text: "uses NTS for its default time server, so the node has to reach TCP port 4460 of time.cloudflare.com",
     concerns: usesDefaultTime,
   },
   {
-    minor: 14,
+    since: "1.14",
     text: "starts multipathd only with /etc/multipath.conf. Add an EtcFileConfig for it in the same commit",
     concerns: (upgrade) =>
       hasExtension("multipath-tools")(upgrade) && !hasMatchingValue(upgrade, /^multipath\.conf$/, "EtcFileConfig:name"),
   },
   {
-    minor: 14,
+    since: "1.14",
     text: "lowers the kernel lockdown of Secure Boot images. To keep it, add `lockdown=confidentiality` to the schematic",
     concerns: ({ image, schematic }) =>
       isSecureBootInstaller(image.reference) === true &&
       !schematic?.extraKernelArgs.some((one) => one.includes("lockdown")),
   },
   {
-    minor: 14,
+    since: "1.14",
     text: "serves etcd's metrics on port 2383 instead of 2379. Add that port to your firewall rule for etcd",
     concerns: (upgrade) =>
       hasMatchingValue(upgrade, /^2379\b/, rulePorts) && !hasMatchingValue(upgrade, /\b2383\b/, rulePorts),
   },
   {
-    minor: 15,
+    since: "1.14.9",
+    text: "doesn't start the kubelet until every volume with a TPM key is ready. Check them with `talosctl get volumestatus`",
+    concerns: hasOptionalTpmVolume,
+  },
+  {
+    since: "1.15",
+    text: "installs routes from BGP with metric 20, so another route to the same destination wins if its metric is lower",
+    concerns: ({ config }) => valuesAt(config, "BGPInstanceConfig:").length > 0,
+  },
+  {
+    since: "1.15",
+    text: "denies pods access to /etc/kubernetes on the host if SELinux is enforcing",
+    concerns: ({ schematic, live }) => (schematic ?? live.schematic)?.extraKernelArgs.includes("enforcing=1") === true,
+  },
+  {
+    since: "1.15",
     text: "replaces NVIDIA's proprietary LTS driver with the open one, which supports no GPU older than Turing",
     concerns: hasExtension("nonfree-kmod-nvidia-lts"),
   },
   {
-    minor: 15,
+    since: "1.15",
     text: "no longer includes the toolkit in the extension nvidia-container-toolkit. Let NVIDIA's GPU Operator install it",
     concerns: hasExtension("nvidia-container-toolkit"),
   },
   {
-    minor: 15,
+    since: "1.15",
     text: "doesn't load IPVS, which your kube-proxy uses. Add `ip_vs`, its scheduler and `xt_ipvs` to the kernel modules of all nodes",
     concerns: lacksIpvs,
   },
   {
-    minor: 15,
+    since: "1.15",
     text: "ignores `[metrics]`, `[grpc]` and `[ttrpc]` in your containerd config. Rewrite them for version 4 of that format",
     concerns: ({ config }) => listCriParts(config).some((text) => /^[ \t]*\[(metrics|grpc|ttrpc)\]/m.test(text)),
   },
   {
-    minor: 15,
+    since: "1.15",
     text: "deletes unused images once the disk is 75% full, instead of 85%",
     concerns: ({ config }) => valuesAt(config, ...imageThresholds).length === 0,
   },
 ];
 
-/** Lists the notes that affect a node, for each minor release in its upgrade. The notes contain no config text. */
+/** Lists the notes that affect a node, for each release in its upgrade. The notes contain no config text. */
 export function findReleaseNotes(upgrade: Upgrade): readonly Note[] {
-  const [from, to] = [upgrade.live.version, upgrade.image.tag ?? ""].map(parseTalosVersion);
-  if (from === undefined || to === undefined) return [];
+  const [from, to] = [upgrade.live.version, upgrade.image.tag ?? ""];
+  if (parseTalosVersion(from) === undefined || parseTalosVersion(to) === undefined) return [];
 
   return releaseNotes
-    .filter(({ minor, concerns }) => from.minor < minor && minor <= to.minor && concerns(upgrade))
-    .map(({ minor, text }) => ({ code: releaseCode, severity: "warning", message: `Talos 1.${minor} ${text}` }));
+    .filter(({ since, concerns }) => !atLeast(from, since) && atLeast(to, since) && concerns(upgrade))
+    .map(({ since, text }) => ({ code: releaseCode, severity: "warning", message: `Talos ${since} ${text}` }));
 }
 
 /** Returns a test for an extension in the first that is known: the new schematic, the live one, the running system. */
@@ -135,6 +151,16 @@ function usesDhcpSearchDomains({ config }: Upgrade): boolean {
 function usesDefaultTime({ config }: Upgrade): boolean {
   const time = effectiveSettings(config, "TimeSyncConfig");
   return flagOf(time, "enabled") !== false && itemsAt(time, "ntp.servers").length === 0;
+}
+
+/** Checks for a volume with a TPM key that a node could boot without. It always needs STATE and EPHEMERAL. */
+function hasOptionalTpmVolume({ config }: Upgrade): boolean {
+  return config.documents.some(
+    ({ id, root }) =>
+      id.kind?.endsWith("VolumeConfig") &&
+      !(id.kind === "VolumeConfig" && ["STATE", "EPHEMERAL"].includes(id.name ?? "")) &&
+      itemsAt(root, "encryption.keys").some((key) => nodeAt(key, "tpm") !== undefined),
+  );
 }
 
 function lacksIpvs(upgrade: Upgrade): boolean {

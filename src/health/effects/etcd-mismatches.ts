@@ -58,5 +58,7 @@ function compareSubnets(config: EtcdConfig, chosen: z.infer<typeof addressSchema
 }
 
 function listFlags({ extraArgs }: EtcdConfig): readonly string[] {
-  return Object.entries(extraArgs ?? {}).flatMap(([name, { values }]) => values?.map((one) => `--${name}=${one}`) ?? []);
+  return Object.entries(extraArgs ?? {}).flatMap(
+    ([name, { values }]) => values?.map((one) => `--${name}=${one}`) ?? [],
+  );
 }

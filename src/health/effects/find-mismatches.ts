@@ -8,7 +8,7 @@ import type { Mismatch, MismatchSource } from "./mismatch.ts";
 import { findNetworkMismatches } from "./network-mismatches.ts";
 import { findControlPlaneMismatches, findStaticPodMismatches } from "./pod-mismatches.ts";
 import { findExtensionMismatches, findKubeletMismatches } from "./service-mismatches.ts";
-import { findParameterMismatches, findVolumeMismatches } from "./system-mismatches.ts";
+import { findFileMismatches, findParameterMismatches, findVolumeMismatches } from "./system-mismatches.ts";
 import { withoutConfigData } from "./without-config-data.ts";
 
 /** The check for each effect. Unlisted effects are covered by the controller and health checks, which always run. */
@@ -21,6 +21,7 @@ const finders: Partial<Record<EffectName, (source: MismatchSource) => Promise<re
   manifests: findManifestMismatches,
   network: findNetworkMismatches,
   volumes: findVolumeMismatches,
+  files: findFileMismatches,
   "extension-services": findExtensionMismatches,
   "kernel-parameters": findParameterMismatches,
 };

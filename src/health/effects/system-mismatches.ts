@@ -1,5 +1,8 @@
-/** Checks kernel parameters and volumes. */
+/** Checks kernel parameters, files and volumes. */
 import * as z from "zod/mini";
+import { parseLiveConfig } from "../../diff/compare-node.ts";
+import { UserError } from "../../shared/errors.ts";
+import { hasFeature } from "../../talos/releases.ts";
 import { type Mismatch, type MismatchSource, openMismatch, readResources } from "./mismatch.ts";
 
 /** Checks that Talos has written each sysctl and sysfs value. */
@@ -13,6 +16,36 @@ export async function findParameterMismatches(source: MismatchSource): Promise<r
   return specs
     .filter(({ id, spec }) => current.get(id) !== spec.value)
     .map(({ id, spec }) => openMismatch("the kernel lacks a configured parameter", id, spec.value));
+}
+
+/**
+ * Checks that Talos has written the latest version of each `EtcFileConfig`.
+ * See Talos v1.15.0, internal/app/machined/pkg/controllers/files/etcfile.go.
+ */
+export async function findFileMismatches(source: MismatchSource): Promise<readonly Mismatch[]> {
+  // The specs include the large CA bundle, so they are only read if the config has a file.
+  const names = await listFileNames(source);
+  if (names.length === 0) return [];
+
+  const [specs, statuses] = await Promise.all([
+    readResources(source, "files/EtcFileSpecs.files.talos.dev", z.unknown()),
+    readResources(source, "files/EtcFileStatuses.files.talos.dev", z.object({ specVersion: z.string() })),
+  ]);
+
+  const written = new Map(statuses.map(({ id, spec }) => [id, spec.specVersion]));
+  return specs
+    .filter(({ id, version }) => names.includes(id) && written.get(id) !== String(version))
+    .map(({ id, updatedAt }) => openMismatch("Talos hasn't written a file in /etc", id, updatedAt));
+}
+
+async function listFileNames({ node, facts, liveNodes, signal }: MismatchSource): Promise<readonly string[]> {
+  if (!hasFeature(facts.version, "file-documents")) return [];
+
+  const reading = await liveNodes.read(node, { signal });
+  if (reading.kind !== "read") throw new UserError(reading.problem.message, { code: "unreachable" });
+
+  const { documents } = parseLiveConfig(node, reading.live).config;
+  return documents.flatMap(({ id }) => (id.kind === "EtcFileConfig" ? (id.name ?? []) : []));
 }
 
 const volumeSchema = z.object({ phase: z.string(), errorMessage: z.optional(z.string()) });

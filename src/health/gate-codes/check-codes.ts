@@ -46,6 +46,7 @@ export const checkCodes = {
   },
   job_invalid: {
     isSurprise: false,
+    isInRepository: true,
     areas: [],
     severity: "error",
     when: "a Job's file is missing, or isn't one `batch/v1` Job with a name and a namespace",

@@ -32,6 +32,7 @@ export const configCodes = {
   },
   key_in_use: {
     isSurprise: false,
+    isInRepository: true,
     areas: [],
     severity: "error",
     when: "the repository has an older CA than the nodes, or lacks the key that encrypts their Secrets",
@@ -46,6 +47,7 @@ export const configCodes = {
   },
   config_invalid: {
     isSurprise: false,
+    isInRepository: true,
     areas: [],
     severity: "error",
     when: "a node's config is invalid, or its role or address is unknown",

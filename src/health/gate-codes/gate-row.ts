@@ -24,6 +24,8 @@ export interface GateRow extends GateCase {
   readonly areas: readonly Area[];
   /** The finding is advice for whoever reads the plan. The report omits it after the operation succeeds or fails. */
   readonly isAdvice?: boolean;
+  /** An error with this code is about the repository's files, so it fails the check of a pull request. */
+  readonly isInRepository?: true;
   /** Further entries in the reference, if the code has several causes. */
   readonly otherCases?: readonly GateCase[];
 }

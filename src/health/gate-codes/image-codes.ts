@@ -4,6 +4,7 @@ import type { GateRow } from "./gate-row.ts";
 export const imageCodes = {
   version_path: {
     isSurprise: false,
+    isInRepository: true,
     areas: [],
     severity: "error",
     when: "the upgrade skips a minor Talos version, or the installer would refuse the node",
@@ -18,6 +19,7 @@ export const imageCodes = {
   },
   talos_unsupported: {
     isSurprise: false,
+    isInRepository: true,
     areas: [],
     severity: "error",
     when: "the command would change a node that runs a Talos version before 1.9, or would install such a version",
@@ -25,6 +27,7 @@ export const imageCodes = {
   },
   image_missing: {
     isSurprise: false,
+    isInRepository: true,
     areas: [],
     severity: "error",
     when: "the registry doesn't have the image and can't build it",
@@ -42,7 +45,7 @@ export const imageCodes = {
     isSurprise: true,
     areas: [],
     severity: "warning",
-    when: "a new minor version of Talos changes a default or an extension that the node uses",
+    when: "a new version of Talos changes a default or an extension that the node uses",
     fix: "Prepare for it before you approve.",
   },
   version_unchecked: {
@@ -117,6 +120,7 @@ export const imageCodes = {
   },
   secure_boot_installer: {
     isSurprise: false,
+    isInRepository: true,
     areas: [],
     severity: "error; warning if the node already runs a custom installer",
     when: "only one of the node and the installer uses Secure Boot, or the signature is unknown",

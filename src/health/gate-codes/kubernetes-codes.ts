@@ -45,6 +45,7 @@ export const kubernetesCodes = {
   },
   kubernetes_version: {
     isSurprise: false,
+    isInRepository: true,
     areas: ["Kubernetes"],
     severity: "error",
     when: "Talos doesn't support the version, or `upgrade-k8s` would skip or downgrade a minor version",
@@ -108,6 +109,7 @@ export const kubernetesCodes = {
   },
   kubernetes_removed_feature: {
     isSurprise: false,
+    isInRepository: true,
     areas: ["Kubernetes"],
     severity: "error",
     when: "the new version removes or locks a flag, feature gate, admission plugin or API that you use",

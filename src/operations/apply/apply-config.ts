@@ -125,8 +125,8 @@ async function rejectUnplannedReboot(context: NodeContext, change: ConfigChange)
  * Asks the node in a dry run whether the config needs a reboot.
  *
  * Returns undefined on Talos 1.14 and later, which always report "no reboot". Also returns undefined if the config on
- * disk isn't the active config, because even a dry run cancels the rollback timer of try mode.
- * See Talos v1.14.0-rc.1, internal/app/machined/internal/server/v1alpha1/v1alpha1_server.go.
+ * disk isn't the active config, because on the earlier versions, even a dry run cancels the rollback timer of try mode.
+ * See Talos v1.13.14 and v1.15.0, internal/app/machined/internal/server/v1alpha1/v1alpha1_server.go.
  */
 async function dryRun(context: NodeContext, { config }: ConfigChange) {
   const { ports, reading, signal, node } = context;

@@ -78,11 +78,14 @@ function configChange(node: Node, nodeInputs: NodeInputs): ConfigChange {
   };
 }
 
+const aboutUpgrade = ["version_path_refused", "version_skips_minor"];
+
 /** Replaces the Talos upgrade in a node's diff with a note that `apply` doesn't upgrade. */
 function withoutUpgrade(node: ComparedNode, redactor: Redactor): SafeNodeDiff {
   if (!node.image || node.image.upgrade === "none") return node;
 
   const message = "apply doesn't upgrade Talos, so the version or schematic will still differ from the repository";
-  const notes = [...node.notes, leftUndoneNote("image_not_installed", message, redactor)];
+  const kept = node.notes.filter(({ code }) => !aboutUpgrade.includes(code));
+  const notes = [...kept, leftUndoneNote("image_not_installed", message, redactor)];
   return { ...node, image: { ...node.image, upgrade: "none" }, notes };
 }

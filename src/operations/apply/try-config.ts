@@ -72,7 +72,11 @@ export async function tryConfig(context: NodeContext, change: ConfigChange, expl
   await confirm(context, config, revertsAt);
 }
 
-function scheduleTry({ node, limits, clock }: NodeContext, { restarts, restartsEtcd }: ConfigChange, explicitSeconds?: number) {
+function scheduleTry(
+  { node, limits, clock }: NodeContext,
+  { restarts, restartsEtcd }: ConfigChange,
+  explicitSeconds?: number,
+) {
   // A try can't be extended, and a node that loses its network stays offline until the try ends. Therefore only changes
   // that restart components get a long timeout.
   const restartTimeouts = restarts.length > 0 || restartsEtcd ? restartStages : 1;

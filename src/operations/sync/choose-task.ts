@@ -118,8 +118,8 @@ function installerOf(config: MachineConfig): NodeTask["previousImage"] {
 /**
  * Validates the config on the node in a dry run, so that a rejection can't leave a drained node with a new image.
  *
- * Skips a node with another config on disk, because even a dry run cancels the rollback timer of try mode.
- * See Talos v1.13.9, internal/app/machined/internal/server/v1alpha1/v1alpha1_server.go.
+ * Skips a node with another config on disk, because up to Talos 1.14.0, even a dry run cancels the timer of try mode.
+ * See Talos v1.14.0 and v1.14.1, internal/app/machined/internal/server/v1alpha1/v1alpha1_server.go.
  */
 async function checkAccepted(context: NodeContext, { config }: ConfigChange): Promise<void> {
   const { node, reading, ports, signal } = context;

@@ -8,8 +8,8 @@ import { compareConfigs } from "../../diff/compare-configs.ts";
 import { compareKubernetes, readVersion } from "../../diff/compare-kubernetes.ts";
 import { parseLiveConfig } from "../../diff/compare-node.ts";
 import { expectEffects } from "../../diff/effects.ts";
-import { forecastReboot } from "../../diff/forecast-reboot.ts";
 import { restartsEtcd } from "../../diff/forecast-etcd-restart.ts";
+import { forecastReboot } from "../../diff/forecast-reboot.ts";
 import { forecastRestarts } from "../../diff/forecast-restarts.ts";
 import type { LiveNode } from "../../diff/live-nodes.ts";
 import { changesNetwork } from "../../diff/network-changes.ts";
@@ -187,7 +187,12 @@ export function configChangeOf(drift: NodeDrift, awaitsImage: boolean): ConfigCh
     changes: listChanges(documents),
     isInert: changesOnlyInstaller(documents),
     restarts: forecastRestarts(documents, desired.node.role),
-    restartsEtcd: restartsEtcd(documents, { ...live, version: facts.version, role: desired.node.role, desired: config }),
+    restartsEtcd: restartsEtcd(documents, {
+      ...live,
+      version: facts.version,
+      role: desired.node.role,
+      desired: config,
+    }),
     effects: expectEffects(documents, { ...facts, role: desired.node.role, awaitsImage, awaitsSchematic }),
     changesNetwork: changesNetwork(documents),
     hasStagedConfig: facts.stagedConfig,

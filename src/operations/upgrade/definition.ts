@@ -1,5 +1,6 @@
 import type { OperationCommandOf } from "../../chatops/command.ts";
 import { changesOnlyInstaller } from "../../diff/changes-only-installer.ts";
+import { settingCode } from "../../diff/describe-forms.ts";
 import type { Redactor } from "../../diff/redaction/create-redactor.ts";
 import type { SafeNodeDiff } from "../../diff/redaction/redacted.ts";
 import { createSchematicLookup } from "../../talos/schematic/create-schematic-lookup.ts";
@@ -37,18 +38,22 @@ export const upgradeOperation: OperationDefinition<OperationCommandOf<"upgrade">
   },
 };
 
+/** The notes that describe a config change. Those about its dangers are left to the gates. */
+const aboutConfigChange = ["change_unknown", "fields_moved", "reboot_needed", settingCode];
+
 /** Replaces the config changes in a node's diff with a note that `upgrade` doesn't apply them. */
 function withoutConfig(node: ComparedNode, redactor: Redactor): SafeNodeDiff {
   if (node.kind !== "changed") return node;
 
   const { documents, reboot: _reboot, ...rest } = node;
+  const notes = node.notes.filter(({ code }) => !aboutConfigChange.includes(code));
   // Without documents, only the Kubernetes version differs, which has a note of its own.
-  if (documents.length === 0 || changesOnlyInstaller(documents)) return { ...rest, kind: "unchanged" };
+  if (documents.length === 0 || changesOnlyInstaller(documents)) return { ...rest, kind: "unchanged", notes };
 
   const message = "upgrade doesn't apply the config, so it will still differ from the repository";
   return {
     ...rest,
     kind: "unchanged",
-    notes: [...node.notes, leftUndoneNote("config_not_applied", message, redactor)],
+    notes: [...notes, leftUndoneNote("config_not_applied", message, redactor)],
   };
 }

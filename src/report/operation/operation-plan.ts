@@ -203,8 +203,11 @@ function describeSilences({ silences }: UnredactedPlan): string | undefined {
 
 function describeRevert(verification: NonNullable<UnredactedPlan["verification"]>, subject: string) {
   const outcome = describeOutcome(verification);
-  if (verification.stabilizationSeconds === 0) return `If ${subject} isn't healthy afterwards, ${outcome}.`;
-  return `If ${subject} doesn't stay healthy for at least ${verification.stabilizationSeconds} s, ${outcome}.`;
+  const { stabilizationSeconds, controlPlaneSeconds } = verification;
+  if (stabilizationSeconds === 0) return `If ${subject} isn't healthy afterwards, ${outcome}.`;
+
+  const longer = controlPlaneSeconds === undefined ? "" : ` (${controlPlaneSeconds} s for a control plane node)`;
+  return `If ${subject} doesn't stay healthy for at least ${stabilizationSeconds} s${longer}, ${outcome}.`;
 }
 
 function describeOutcome({ autoRevert, hasUntriedNetworkChange }: NonNullable<UnredactedPlan["verification"]>): string {

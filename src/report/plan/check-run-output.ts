@@ -1,6 +1,7 @@
-import type { SafeLocation, SafePlan, SafeText } from "../../diff/redaction/redacted.ts";
-import { plural, visibleText } from "../../shared/plain-text.ts";
-import { link, type ReportContext } from "../text/markdown.ts";
+import type { SafeLocation, SafeNote, SafePlan, SafeText } from "../../diff/redaction/redacted.ts";
+import { plural, shortList, visibleText } from "../../shared/plain-text.ts";
+import { escapeMarkdown } from "../text/escape-markdown.ts";
+import { link, paragraph, type ReportContext } from "../text/markdown.ts";
 import { omissionNotice, type PackLimits, type Piece, packPieces } from "../text/pack-pieces.ts";
 import { collectNotes } from "./collect-notes.ts";
 import { composeDiffs } from "./compose-diffs.ts";
@@ -19,7 +20,7 @@ export interface Annotation {
 }
 
 export interface CheckRunOutput {
-  /** `failure` if a config is invalid, `neutral` if a node or a file couldn't be compared. Changes count as success. */
+  /** `failure` if the files can't be synced, `neutral` if a node or a file couldn't be compared. Changes count as success. */
   readonly conclusion: "success" | "neutral" | "failure";
   readonly title: string;
   /** Markdown, at most 65,535 bytes. */
@@ -35,24 +36,42 @@ const maxAnnotations = 250;
 /** A check's text has 65,535 bytes. The rest is reserved for the omission notice and the footer. */
 const checkLimits: PackLimits = { maxUnits: 60_000, maxBytes: 60_000, maxParts: 1 };
 
-/** Renders the plan as a check run, with an annotation on each template line that causes a change. */
-export function checkRunOutput(plan: SafePlan, context: ReportContext): CheckRunOutput {
+/**
+ * Renders the plan as a check run, with an annotation on each template line that causes a change.
+ * @param faults why the sync of these files would be refused, which the diff alone may not show
+ */
+export function checkRunOutput(
+  plan: SafePlan,
+  context: ReportContext,
+  faults: readonly SafeText[] = [],
+): CheckRunOutput {
   const annotations = [...problemAnnotations(plan), ...noteAnnotations(plan), ...changeAnnotations(plan)];
   const surplus = annotations.length - maxAnnotations;
   const omitted = surplus > 0 ? `${plural(surplus, "more annotation")} not shown.\n\n` : "";
-  const overview = pack([...composeLead(plan, context), ...composeOverview(plan, context)], context);
+  const overview = pack(
+    [...composeFaults(faults), ...composeLead(plan, context), ...composeOverview(plan, context)],
+    context,
+  );
   return {
-    conclusion: conclude(plan),
-    title: summarizePlan(plan).headline,
+    conclusion: faults.length > 0 ? "failure" : conclude(plan),
+    title: `${summarizePlan(plan).headline}${faults.length > 0 ? ", the sync is blocked" : ""}`,
     summary: overview + omitted + composeFooter(plan, context),
     text: pack(composeDiffs(plan, context), context),
     annotations: annotations.slice(0, maxAnnotations),
   };
 }
 
+function composeFaults(faults: readonly SafeText[]): readonly Piece[] {
+  if (faults.length === 0) return [];
+  const reasons = shortList([...new Set(faults)].map(escapeMarkdown), 8, "; ");
+  return [paragraph(`⛔ **The sync of this commit is blocked:** ${reasons}.`, "the blockers")];
+}
+
 function conclude(plan: SafePlan): CheckRunOutput["conclusion"] {
   const { invalid, unreachable, withheld } = summarizePlan(plan);
-  if (invalid > 0 || collectNotes(plan).some(({ note }) => note.severity === "error")) return "failure";
+  // A diff for the running Talos only warns of a config that is invalid for the version in Git.
+  const isFault = ({ severity, code }: SafeNote) => severity === "error" || code === "patches_outdated";
+  if (invalid > 0 || collectNotes(plan).some(({ note }) => isFault(note))) return "failure";
 
   const { files = [], nodes, detected } = plan;
   const hasUnread = files.some(({ content }) => ["unevaluated", "lines", "unreadable"].includes(content));

@@ -52,6 +52,8 @@ export interface SyncForecast extends Pick<Cluster, "after" | "soakSeconds"> {
   readonly ofCommand?: { readonly isRefused: boolean; readonly warnings: readonly GateFinding[] };
   /** Why the sync would be refused now. */
   readonly blockers: readonly string[];
+  /** The blockers that are caused by the repository's files, and not by the state of the cluster. */
+  readonly faults?: readonly string[];
   /** What the sync would wait for, apart from its `warnings`. */
   readonly delays: readonly string[];
   /** The repository lacks a key that the nodes are using, so no sync can run. */

@@ -89,7 +89,12 @@ const listedRules: readonly DelayRule[] = [
   // `machine.disks` is the exception: a controller provisions a new disk as soon as the config is active, which needs
   // no reboot from 1.14 on. See Talos v1.14.0-rc.1, internal/app/machined/pkg/controllers/block/user_disk_config.go.
   { waitsFor: "reboot", fields: ["machine.type", "machine.files", "machine.disks", "machine.env"] },
-  { waitsFor: "reboot", fields: ["cluster.etcd", "EtcdCAConfig", "EtcdMemberConfig"], when: changesEtcd, until: "restarts-etcd" },
+  {
+    waitsFor: "reboot",
+    fields: ["cluster.etcd", "EtcdCAConfig", "EtcdMemberConfig"],
+    when: changesEtcd,
+    until: "restarts-etcd",
+  },
   {
     waitsFor: "reboot",
     fields: ["SecurityProfileConfig"],
@@ -105,6 +110,8 @@ const listedRules: readonly DelayRule[] = [
       hint: "That breaks in-tree iSCSI volumes, and can break node-exporter and GPU plugins. To keep it disabled, set `workloadIsolation: false`.",
     },
   },
+  // See Talos v1.15.0, internal/app/machined/pkg/controllers/runtime/cpu_partition_config.go.
+  { waitsFor: "reboot", fields: ["CPUPartitionConfig"] },
   // These fields are read when a volume is opened and mounted.
   {
     waitsFor: "reboot",

@@ -53,6 +53,7 @@ const table = {
       ...below("cluster", "apiServer controllerManager scheduler controlPlane ca acceptedCAs aggregatorCA"),
       ...below("cluster", "serviceAccount aescbcEncryptionSecret secretboxEncryptionSecret"),
       "cluster.externalCloudProvider.enabled",
+      "SecurityProfileConfig.selinuxCategories",
       ...kinds(`KubeAPIServer KubeControllerManager KubeScheduler KubeAdmissionControl KubeAuditPolicy KubeAuthentication
         KubeAuthorizer KubeAPIServerCA KubeAggregatorCA KubeServiceAccount KubeEtcdEncryption KubeNetwork
         KubeAuthenticationWebhook`),
@@ -95,6 +96,10 @@ const table = {
     fields: kinds("UserVolume RawVolume SwapVolume ExistingVolume ExternalVolume"),
     needsMachine: true,
   },
+  files: {
+    seen: "Talos has written the latest version of each file",
+    fields: ["EtcFileConfig"],
+  },
   "extension-services": {
     seen: "The service exists, has restarted with its latest config, and keeps running",
     fields: ["ExtensionServiceConfig"],
@@ -117,7 +122,7 @@ const table = {
     fields: [
       ...below("machine", "network.extraHostEntries network.disableSearchDomain"),
       ...below("machine.features", "kubePrism kubernetesTalosAPIAccess nodeAddressSortAlgorithm stableHostname"),
-      ...kinds(`Hostname StaticHost Ethernet RoutingRule WatchdogTimer PCIDriverRebind Zswap OOM EtcFile KubePrism
+      ...kinds(`Hostname StaticHost Ethernet RoutingRule WatchdogTimer PCIDriverRebind Zswap OOM KubePrism
         KubeTalosAPIAccess`),
     ],
   },
@@ -135,7 +140,7 @@ const table = {
     fields: [
       ...["version", "debug", "persist"],
       ...below("machine", "type install files disks systemDiskEncryption features.diskQuotaSupport"),
-      ...kinds("Environment SecurityProfile Volume UnattendedInstall"),
+      ...kinds("CPUPartition Environment SecurityProfile Volume UnattendedInstall"),
     ],
   },
   none: {
@@ -153,7 +158,7 @@ const table = {
       ...below("SecurityProfileConfig", "ignoreCtrlAltDelete selinuxCategories"),
       ...below("WorkloadResourceConfig", "taloscontainers virtualMachines"),
       ...kinds("VirtualMachine VirtualMachineProfile ContentLibrary StoragePool InlineDataVolume"),
-      ...kinds("CPUPartition CPUScaling SeccompProfile StaticEndpoints"),
+      ...kinds("CPUScaling SeccompProfile StaticEndpoints"),
       "WireguardConfig.peers",
       ...kinds(`DHCPv4 DHCPv6 KubeSpan KubeSpanEndpoints BGPInstance TCPProbe HTTPProbe
         RegistryAuth RegistryTLS TrustedRoots ImageCache ImageVerification CRIBaseRuntimeSpec

@@ -186,6 +186,15 @@ describe("an applied configuration", () => {
     await expect(readConfig(api, "persistent")).rejects.toMatchObject({ code: Code.NotFound });
   });
 
+  test("TRY ends despite a dry run since Talos 1.14.1", async () => {
+    const clock = new ManualClock();
+    const { api } = await startNode("v1.14.1", { clock });
+    await apply(api, Mode.TRY, withSysctl);
+    await apply(api, Mode.AUTO, base, { dryRun: true });
+    clock.advance(600_000);
+    expect(await readConfig(api, "v1alpha1")).toBe(base);
+  });
+
   test("a second TRY reverts to the first", async () => {
     const clock = new ManualClock();
     const { api } = await startNode("v1.13.8", { clock });

@@ -1,5 +1,6 @@
 import { Code } from "@connectrpc/connect";
 import { describe, expect, test } from "vitest";
+import { authorize } from "../../../simulators/talos/server/authorize.ts";
 import { startFreeCluster } from "../../support/start-cluster.ts";
 import { openTalosApi, type RawTalosApi } from "../../support/talos-api.ts";
 
@@ -41,6 +42,18 @@ describe("a role", () => {
       if (code !== Code.PermissionDenied) opened.push(name);
     }
     expect(opened).toEqual(Object.keys(calls).filter((name) => allowed.includes(name)));
+  });
+
+  test.each([
+    ["v1.12.12", true],
+    ["v1.13.10", true],
+    ["v1.13.11", false],
+    ["v1.14.2", true],
+    ["v1.14.3", false],
+    ["v1.15.0", false],
+  ])("os:reader may query a time server on %s: %s", (version, isAllowed) => {
+    const refusal = authorize("/time.TimeService/TimeCheck", { roles: ["os:reader"], maintenance: false }, version);
+    expect(refusal === undefined).toBe(isAllowed);
   });
 
   test("can't be impersonated by a caller that isn't a node", async () => {

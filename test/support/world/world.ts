@@ -1,12 +1,12 @@
 /** An in-memory cluster on a virtual clock: nodes, etcd, Kubernetes and the lock. */
 
 import { viewConfig } from "../../../simulators/config-view.ts";
-import { readEtcdSettings } from "../../../simulators/talos/controllers/etcd-controllers.ts";
 import { BrokenParts, type Defect, defectsIn, type Part, settingsOf } from "../../../simulators/defects.ts";
 import type { InvariantRule } from "../../../simulators/invariants/cluster-invariants.ts";
 import { type ChangeKind, GateWatch } from "../../../simulators/invariants/gate-watch.ts";
 import { namesPod, type ShownPlan } from "../../../simulators/invariants/listed-writes.ts";
 import { inlineManifests } from "../../../simulators/kubernetes/inline-manifests.ts";
+import { readEtcdSettings } from "../../../simulators/talos/controllers/etcd-controllers.ts";
 import { partitionsOf } from "../../../simulators/talos/state/partitions.ts";
 import type { Node } from "../../../src/desired/cluster/cluster.ts";
 import type { InstallRecord } from "../../../src/diff/install-record.ts";
@@ -658,7 +658,12 @@ export class World {
     const losesQuorum = this.hasQuorum && others.length <= this.members.size / 2;
     if (this.members.size > 1 && losesQuorum) this.violate("quorum-lost", `etcd restarted on ${one.node.name}`);
 
-    const forgetEtcdDefect = () => one.broken.follow([...defectsIn(one.config), ...this.defects(one)].filter(({ part }) => part !== "etcd" && hasPart(one.node, part)));
+    const forgetEtcdDefect = () =>
+      one.broken.follow(
+        [...defectsIn(one.config), ...this.defects(one)].filter(
+          ({ part }) => part !== "etcd" && hasPart(one.node, part),
+        ),
+      );
     if (!one.broken.has("etcd")) forgetEtcdDefect();
     this.time.after(etcdRestartMs, () => {
       if (one.etcdStart !== start) return;

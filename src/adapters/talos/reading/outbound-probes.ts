@@ -75,7 +75,8 @@ function toApiCall({ action, send, provesResponse }: OutboundCall, outboundMs: n
 function timeServerCall(server: string): OutboundCall {
   return {
     action: "query a time server",
-    // Before Talos 1.15, os:reader is enough. See Talos v1.13.9, internal/app/machined/pkg/system/services/machined.go.
+    // os:reader was enough before Talos 1.13.11 and 1.14.3.
+    // See Talos v1.15.0, internal/app/machined/pkg/system/services/machined.go.
     neededRole: "os:operator",
     send: (transport, options) => createClient(TimeService, transport).timeCheck({ server }, options),
     // A "kiss of death" is an NTP server's response to a client that polls too often.

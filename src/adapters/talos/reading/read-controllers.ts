@@ -16,8 +16,8 @@ export async function readControllers(callApi: CallTalosApi): Promise<readonly C
   const configuredAt = (await ifPresent(callApi(configTimeCall))) ?? 0; // if unknown, every failure counts
   const lines = await callApi(logCall({ name: "controller-runtime" }, tailLines));
 
-  const byController = Map.groupBy(lines.flatMap(parseLine), ({ controller }) => controller);
-  return [...byController.values()].flatMap((events) => summarize(events, configuredAt));
+  const byWork = Map.groupBy(lines.flatMap(parseLine), ({ controller, item }) => `${controller} ${item}`);
+  return [...byWork.values()].flatMap((events) => summarize(events, configuredAt));
 }
 
 /** Reads when the active config was applied, in Unix milliseconds. Requires os:admin. */
@@ -31,16 +31,25 @@ const configTimeCall: ApiCall<number> = {
 
 interface ControllerEvent {
   readonly controller: string;
+  /** The resource, if the controller reconciles each one separately. One can fail while the others succeed. */
+  readonly item: string;
   readonly at: number;
-  /** Undefined if the controller has started. */
+  /** Undefined if the controller has started, or is done with the resource. */
   readonly error?: string;
 }
 
-/** Matches a line of COSI's runtime, such as `<time> ERROR controller failed {"controller": "…", "error": "…"}`. */
-const linePattern = /^(\S+) \w+ controller (failed|starting) (\{.*\})$/;
+/**
+ * Matches a line of COSI's runtime, such as `<time> ERROR controller failed {"controller": "…", "error": "…"}`.
+ * A controller with a queue isn't restarted, and logs the result for each resource, such as `reconcile failed`.
+ * See cosi-project/runtime v1.17.1, pkg/controller/runtime/internal/{rruntime/run,qruntime/qruntime}.go.
+ */
+const linePattern = /^(\S+) \w+ (?:controller|reconcile) (failed|starting|succeeded|skipped) (\{.*\})$/;
 const fieldsSchema = z.object({
   controller: z.string().check(z.regex(/^[\w.]{1,100}$/)),
   error: z.optional(z.string()),
+  namespace: z.optional(z.string()),
+  type: z.optional(z.string()),
+  id: z.optional(z.string()),
 });
 
 function parseLine(line: string): readonly ControllerEvent[] {
@@ -49,8 +58,15 @@ function parseLine(line: string): readonly ControllerEvent[] {
   const fields = fieldsSchema.safeParse(parseJson(json)).data;
   if (fields === undefined) return [];
 
-  const { controller, error = "" } = fields;
-  return [{ controller, at: Date.parse(time), error: verb === "failed" ? error : undefined }];
+  const { controller, error = "", namespace, type, id } = fields;
+  return [
+    {
+      controller,
+      item: [namespace, type, id].join("/"),
+      at: Date.parse(time),
+      error: verb === "failed" ? error : undefined,
+    },
+  ];
 }
 
 function summarize(events: readonly ControllerEvent[], configuredAt: number): readonly ControllerFailure[] {

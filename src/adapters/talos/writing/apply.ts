@@ -1,6 +1,6 @@
 /**
  * Applies a machine config to a node.
- * For the modes and errors, see Talos v1.13.9 and v1.14.0-rc.1,
+ * For the modes and errors, see Talos v1.13.14 and v1.15.0,
  * internal/app/machined/internal/server/v1alpha1/v1alpha1_server.go.
  */
 import { Code, createClient } from "@connectrpc/connect";
@@ -46,7 +46,7 @@ export function apply(
 
 /**
  * The API value for each mode. Always send a mode, because the default is REBOOT, which Talos 1.14 rejects.
- * See Talos v1.14.0-rc.1, internal/app/machined/internal/server/v1alpha1/v1alpha1_server.go.
+ * See Talos v1.15.0, internal/app/machined/internal/server/v1alpha1/v1alpha1_server.go.
  */
 const modes: Readonly<Record<ApplyRequest["mode"], Mode>> = {
   auto: Mode.AUTO,
@@ -64,7 +64,10 @@ const resolvedModes: Readonly<Partial<Record<Mode, ApplyAnswer["resolved"]>>> = 
   [Mode.TRY]: "try",
 };
 
-/** The first match wins, so each rule with a `text` must come before the general rule for its code. */
+/**
+ * The first match wins, so each rule with a `text` must come before the general rule for its code.
+ * Only Talos 1.13 and earlier send these texts, because an apply never reboots a later version.
+ */
 const refusals: readonly TalosRefusal[] = [
   {
     code: Code.InvalidArgument,

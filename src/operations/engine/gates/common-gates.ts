@@ -12,6 +12,7 @@ import type { Product } from "../../../shared/errors.ts";
 import { hasUnverifiedChange } from "../../state/operation-record.ts";
 import { takesEffect } from "../../state/planned-task.ts";
 import { chooseTestPod } from "../../steps/run-test-pod.ts";
+import { watchSeconds } from "../../steps/verify-node.ts";
 import { isOwnCordon } from "../current-findings.ts";
 import { changingTasks, type ExecutablePlan, type PlanInputs, replaceFindings } from "../planning/executable-plan.ts";
 import type { OperationSpec, PreparePorts } from "../planning/operation-spec.ts";
@@ -147,8 +148,12 @@ function listSilences({ prepared }: ExecutablePlan, { cluster }: OperationSpec) 
 function describeVerification(plan: ExecutablePlan, { cluster: { operations } }: OperationSpec) {
   const tasks = changingTasks(plan);
   const isInert = tasks.length > 0 && tasks.every((task) => task.isInert);
+  const watched = tasks.flatMap((task) => (task.isInert ? [] : task.intent.node));
+  const times = watched.map((node) => watchSeconds(node, operations));
+  const stabilizationSeconds = times.length > 0 ? Math.min(...times) : operations.stabilizationSeconds;
   return {
-    stabilizationSeconds: isInert ? 0 : operations.stabilizationSeconds,
+    stabilizationSeconds: isInert ? 0 : stabilizationSeconds,
+    controlPlaneSeconds: times.find((seconds) => seconds > stabilizationSeconds),
     autoRevert: operations.autoRevert || tasks.every(({ networkChange }) => networkChange === "tried"),
     hasUntriedNetworkChange: listUntried(plan).length > 0,
   };

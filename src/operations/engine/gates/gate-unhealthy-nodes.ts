@@ -38,7 +38,8 @@ function gateRepair(plan: ExecutablePlan, repairs: readonly string[], findings: 
 /** Adds the gates for etcd members that stay up during their change. They replace the warnings about the same members. */
 function protectQuorum({ intent, prepared }: ExecutablePlan, findings: readonly GateFinding[]) {
   const { observation, nodes } = prepared;
-  const staysUp = (name: string) => !intent.nodes.some(({ node, disrupts, restartsEtcd }) => node.name === name && (disrupts || restartsEtcd));
+  const staysUp = (name: string) =>
+    !intent.nodes.some(({ node, disrupts, restartsEtcd }) => node.name === name && (disrupts || restartsEtcd));
   const quorumFindings = nodes
     .filter(({ node, unchanged }) => !unchanged && staysUp(node.name))
     .flatMap(({ node }) => gateLastMembers(observation, node, intent));

@@ -159,6 +159,8 @@ export interface OperationPlan {
   readonly pullsFirst?: boolean;
   /** The settings that decide how a node is verified and reverted. */
   readonly verification?: Pick<Cluster["operations"], "autoRevert" | "stabilizationSeconds"> & {
+    /** How long a control plane node has to stay healthy, if that is longer than for the plan's other nodes. */
+    readonly controlPlaneSeconds?: number;
     readonly hasUntriedNetworkChange?: boolean;
   };
   /** The test pod's settings, if the operation may start test pods. */

@@ -34,9 +34,11 @@ export async function awaitEtcdRestart(
 
   // Without a quorum, there is none to lose, and the revert may be what brings it back.
   const findErrors = ({ nodes }: ClusterObservation): readonly GateFinding[] =>
-    gateEtcdLoss(nodes.map((one) => (one.node.name === node.name ? one : asLostIfReverting(one, execution))), task.intent, execution.intent).filter(
-      (finding) => finding.code === "etcd_quorum" && finding.node === node.name,
-    );
+    gateEtcdLoss(
+      nodes.map((one) => (one.node.name === node.name ? one : asLostIfReverting(one, execution))),
+      task.intent,
+      execution.intent,
+    ).filter((finding) => finding.code === "etcd_quorum" && finding.node === node.name);
   const observe = () => execution.observer.around([node]);
   let errors = findErrors(await observe());
   if (errors.length === 0) return;

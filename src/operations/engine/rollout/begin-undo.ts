@@ -42,7 +42,8 @@ export function beginUndo(alarm: Alarm, execution: Execution): void {
     try {
       await restorePreviousState({ ...revert, task: lastTaskOf(node, execution), cannotWait: true }, execution);
     } catch (error) {
-      if (error instanceof UserError && error.code === waitingCode) await beginRevertOfMember(alarm, message, execution);
+      if (error instanceof UserError && error.code === waitingCode)
+        await beginRevertOfMember(alarm, message, execution);
       throw error;
     }
   };

@@ -61,7 +61,8 @@ export async function restorePreviousState(revert: Restoration, execution: Execu
     await restore(revert, execution);
   } catch (error) {
     // A revert that waits has staged the previous config, which ends try mode.
-    if (!(error instanceof UserError) || error.code === waitingCode || !(await waitForTryModeExpiry(node, execution))) throw error;
+    if (!(error instanceof UserError) || error.code === waitingCode || !(await waitForTryModeExpiry(node, execution)))
+      throw error;
   }
 }
 
