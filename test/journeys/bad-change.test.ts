@@ -43,6 +43,29 @@ it.each([
   for (const node of cluster.nodes) expect(Buffer.from(node.config ?? []).toString()).toBe(config);
 });
 
+it.each([
+  { name: "log-level", code: undefined, changed: 3 },
+  { name: "no-such-flag", code: "canary_failed", changed: 1 },
+])("etcd's flag $name on Talos 1.15 restarts $changed members, one at a time", async ({ name, code, changed }) => {
+  const withEtcd = (flags: string) => `${config}    etcd: { ca: { crt: YQ==, key: Yg== }, extraArgs: { ${flags} } }\n`;
+  const nodes = nodesOf(3).map((node) => ({ ...node, version: "v1.15.0", config: withEtcd("") }));
+  const cluster = await startCluster({ nodes });
+  const { etcd } = cluster.node("m1").machine;
+  const [restarted, boots] = [new Set<string>(), cluster.nodes.map(({ machine }) => machine.bootId)];
+  let hasKeptQuorum = true;
+  etcd.onChange(() => {
+    hasKeptQuorum &&= etcd.hasQuorum;
+    for (const node of nodes) if (!etcd.isRunning(node.name)) restarted.add(node.name);
+  });
+
+  const reason = await run(cluster, "apply all", withEtcd(`${name}: debug`));
+
+  expect(reason?.code, reason?.message).toBe(code);
+  expect([restarted.size, hasKeptQuorum]).toEqual([changed, true]);
+  expect(cluster.nodes.map(({ machine }) => machine.bootId)).toEqual(boots);
+  expect(nodes.filter((node) => etcd.isActive(node.name))).toHaveLength(3);
+});
+
 it("an API server that runs but doesn't listen is reverted on the first machine", async () => {
   const cluster = await startCluster({ nodes: nodesOf(3) });
   const desired = `${config}    apiServer: { extraArgs: { test: breaks-api } }\n`;

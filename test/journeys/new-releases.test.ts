@@ -80,17 +80,6 @@ issuingCA:
   expect(await run("sync --yes")).toMatchObject(noneReboots);
   await run("diff");
 
-  // Talos restarts etcd for a new flag. One that etcd doesn't know is reverted on the first node.
-  const withFlag = (flag: string) =>
-    edit((text) => text.replace(/\{ [^{}]*listen-metrics-urls/, `{ ${flag}, listen-metrics-urls`));
-  await withFlag("no-such-flag: a");
-  expect(await run("sync --yes", 1)).toMatchObject({
-    ...noneReboots,
-    output: expect.stringContaining("canary_failed"),
-  });
-  await withFlag("log-level: debug");
-  expect(await run("sync --yes")).toMatchObject(noneReboots);
-
   const movedToken = "---\napiVersion: v1alpha1\nkind: JoinConfig\nphrase: ak://talos/CLUSTER_TOKEN\n";
   await edit((text) => text.replace("v1.15.0", "v1.16.0").replace(/^ *token: .*CLUSTER_TOKEN.*\n/m, "") + movedToken);
   expect(await run("sync gpu-1 --yes", 1)).toMatchObject(noneReboots);
