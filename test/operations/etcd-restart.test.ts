@@ -141,7 +141,7 @@ describe.each(["sync", "apply all --mode no-reboot"])("the revert in %s", (line)
   });
 
   it("leaves etcd running while the quorum depends on it, also after try mode would have ended", async () => {
-    const { world, operate, changed } = await changingEtcd();
+    const { world, operate, changed, continue: resume } = await changingEtcd();
     const loseOther = () => world.time.after(20_000, () => world.goDown(world.at("m2"), "off"));
 
     const result = await operate(line, atStep("m3", "verify", loseOther));
@@ -149,5 +149,10 @@ describe.each(["sync", "apply all --mode no-reboot"])("the revert in %s", (line)
 
     expect(result?.progress.reason?.message).toContain("quorum");
     expect([changed(), world.violations]).toEqual([["m2", "m3"], []]);
+
+    world.at("m2").phase = "running";
+    world.at("m2").kubeletReady = true;
+    expect(await resume()).toHaveProperty("progress.state", "succeeded");
+    expect(world.nodes.filter(({ staged }) => staged)).toEqual([]);
   });
 });

@@ -452,7 +452,9 @@ it.each(["sync", "apply all", "upgrade all", "upgrade-k8s v1.34.2"])(
       risk: "change",
       next: { kind: "starts" },
     });
-    expect(safeguard).toMatch(/on (w1 and m2|m2 and w1) first.* 30 s, it is rolled back/);
+    expect(safeguard).toMatch(
+      /on (w1 and m2|m2 and w1) first.* 30 s \(45 s for a control plane node\), it is rolled back/,
+    );
   },
 );
 
