@@ -20,7 +20,7 @@ import { isNode } from "../desired/layouts/identify-nodes.ts";
 import { markReferences } from "../desired/secrets/resolve-secrets.ts";
 import { type SecretStore, storesAt } from "../desired/secrets/secret-store.ts";
 import { compareNode, parseLiveConfig } from "../diff/compare-node.ts";
-import { withImageForNode } from "../diff/image-for-node.ts";
+import { fitToNode } from "../diff/fit-to-node.ts";
 import { createProposalMarker } from "../diff/limit-guesses.ts";
 import type { LiveNodes, LiveReading } from "../diff/live-nodes.ts";
 import { editsNode, markPending } from "../diff/mark-pending.ts";
@@ -87,7 +87,7 @@ export async function compareWithLive(
     const keySources = baseOfProposal?.built ?? (await renderControlPlane(withReferences, context, cluster));
     const readingOf = async (node: Node) => readings.get(node.name) ?? liveNodes.read(node, context);
     const liveKeyHolder = await readKeyHolder([...withReferences, ...keySources], readingOf);
-    const withImages = resolved.map((result) => withImage(result, readings.get(result.name), cluster));
+    const withImages = resolved.map((result) => fitResult(result, readings.get(result.name), cluster));
     const withSecrets = withKeys(withImages, { others: keySources, live: liveKeyHolder, isProposed });
 
     const configs = { withReferences, withSecrets, readings, stores, isProposed };
@@ -159,9 +159,9 @@ async function learnAndCompareAll(
 
 const isBuilt = ({ kind }: DesiredResult): boolean => kind === "built";
 
-function withImage(result: DesiredResult, reading: LiveReading | undefined, { factory }: Cluster): DesiredResult {
+function fitResult(result: DesiredResult, reading: LiveReading | undefined, { factory }: Cluster): DesiredResult {
   if (result.kind === "failed" || reading?.kind !== "read") return result;
-  return { ...result, desired: withImageForNode(result.desired, reading.live, factory) };
+  return { ...result, desired: fitToNode(result.desired, reading.live, factory) };
 }
 
 function markProposals(heads: readonly DesiredResult[], trusted: readonly DesiredResult[]): readonly DesiredResult[] {
@@ -249,8 +249,8 @@ async function withDefaultBranch(
   const resolved = byName((await resolveDesired(bases, storesAt(files, stores), signal).catch(ignoreUserError)) ?? []);
   return marked.map(({ configs, ...rest }) => {
     const base = [...resolved.values()].find(({ node }) => node.address === configs.desired?.node.address);
-    const baseWithImage = base && configs.live && withImageForNode(base, configs.live, cluster.factory);
-    return { ...rest, configs: { ...configs, base: baseWithImage } };
+    const fitted = base && configs.live && fitToNode(base, configs.live, cluster.factory);
+    return { ...rest, configs: { ...configs, base: fitted } };
   });
 }
 

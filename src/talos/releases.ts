@@ -281,7 +281,7 @@ const table = [
          * See Talos v1.15.0, internal/app/machined/pkg/controllers/etcd/service.go.
          */
         "restarts-etcd",
-        /** A generated config has a `DiskSMARTConfig`, and lets KubePrism ask for `/readyz`. */
+        /** A generated config has a `DiskSMARTConfig` and a health port for Flannel, and lets KubePrism ask for `/readyz`. */
         "generates-health-checks",
         /** A generated config has a `WorkloadResourceConfig` with the memory that Talos reserves by default. */
         "generates-reserved-memory",

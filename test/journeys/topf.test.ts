@@ -49,6 +49,22 @@ describe("a topf repository", () => {
     );
   });
 
+  test("shows no diff on Talos 1.15, with or without Flannel's generated health port", async () => {
+    const topf = example["talos/topf.yaml"]?.replace(/^talosVersion: .*/m, "talosVersion: v1.15.0");
+    const { cluster, at, run } = await start({ "talos/topf.yaml": topf });
+    const { machine } = cluster.node("cp-1");
+    const port = "healthzPort: 8081\n";
+    const generated = Buffer.from(machine.activeConfig ?? []).toString();
+    expect(generated).toContain(port);
+    expect((await run("diff")).code).toBe(0);
+
+    machine.setConfig(Buffer.from(generated.replace(port, "")));
+    expect((await run("diff")).code).toBe(0);
+
+    await writeFile(at("talos/control-plane/90.yaml"), `apiVersion: v1alpha1\nkind: KubeFlannelCNIConfig\n${port}`);
+    expect(await run("diff cp-1")).toMatchObject(ending(2, "+healthzPort: 8081"));
+  });
+
   test("gets a plan comment from the pull request's own SOPS files, without their secrets", async () => {
     const { cluster } = await start();
     const { world, repository, server } = await startTestGitHub({ files: { ...example, [settings]: main } });

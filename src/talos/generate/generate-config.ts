@@ -201,7 +201,7 @@ function typedDocumentsForm(input: GeneratorInput, has: Contract): readonly MapD
       ...(isControlPlane ? issuingCA(bundle.kubernetes) : { acceptedCAs: [pem(bundle.kubernetes.crt)] }),
     },
     { kind: "KubePrismConfig", port: 7445, readinessCheck: has("generates-health-checks") || undefined },
-    ...(isControlPlane ? controlPlaneDocuments(input) : []),
+    ...(isControlPlane ? controlPlaneDocuments(input, has) : []),
     ...(isControlPlane && has("etcd-documents") ? etcdDocuments(bundle) : []),
     // Without a disk, talosctl leaves this document out, and topf appends it.
     // See Talos v1.14.0-rc.1, pkg/machinery/config/generate/init.go.
@@ -223,7 +223,7 @@ function etcdDocuments({ etcd }: SecretsBundle): readonly MapData[] {
   return [{ kind: "EtcdCAConfig", ...issuingCA(etcd) }, { kind: "EtcdMemberConfig" }];
 }
 
-function controlPlaneDocuments(input: GeneratorInput): readonly MapData[] {
+function controlPlaneDocuments(input: GeneratorInput, has: Contract): readonly MapData[] {
   const { bundle, additionalSans: certExtraSANs = [] } = input;
   const conditions = ["/livez", "/readyz", "/healthz"].map((path) => ({ path }));
   // The provider and the key's name are part of every stored Secret, so both must match those of the root document.
@@ -253,9 +253,13 @@ function controlPlaneDocuments(input: GeneratorInput): readonly MapData[] {
     { kind: "KubeControllerManagerConfig", image: image("kube-controller-manager", input) },
     { kind: "KubeSchedulerConfig", image: image("kube-scheduler", input), config: {} },
     { kind: "KubeProxyConfig", image: image("kube-proxy", input), config: {} },
-    // `healthzPort` is a default from the contract 1.16 on. talosctl 1.15 only writes it without `--talos-version`.
-    // See Talos v1.15.0, pkg/machinery/config/contract.go (`FlannelHealthzEnabledByDefault`).
-    { kind: "KubeFlannelCNIConfig", backendType: "vxlan", backendPort: 4789 },
+    {
+      kind: "KubeFlannelCNIConfig",
+      backendType: "vxlan",
+      backendPort: 4789,
+      // Not every generator of Talos 1.15 writes this, so `fitToNode` only keeps it for a node that has it.
+      healthzPort: has("generates-health-checks") ? 8081 : undefined,
+    },
     { kind: "KubeCoreDNSConfig", enabled: true },
   ];
 }

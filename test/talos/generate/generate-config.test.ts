@@ -39,7 +39,7 @@ describe("config.generate", () => {
       expect(await render(version, role)).toEqual(documentsOf(recorded[`by-talos/${form}-${role}.yaml`]));
     });
 
-    // The generator of Talos v1.15.0 gives the same documents with `--talos-version v1.15`.
+    // The generator of Talos v1.15.0 gives the same documents without `--talos-version`.
     test("gives Talos 1.15 the config of 1.14 with its new defaults", async () => {
       const expected = documentsOf(recorded[`by-talos/1.14-${role}.yaml`]);
       const [{ machine, cluster }] = expected;
@@ -59,6 +59,7 @@ describe("config.generate", () => {
         const issuingCA = { cert: atob(cluster.etcd.ca.crt), key: atob(cluster.etcd.ca.key) };
         expected.push({ apiVersion, kind: "EtcdCAConfig", issuingCA }, { apiVersion, kind: "EtcdMemberConfig" });
         cluster.etcd = undefined;
+        expected[positionOf("KubeFlannelCNIConfig")].healthzPort = 8081;
       }
 
       expect(await render("1.15", role)).toEqual(expected);

@@ -7,7 +7,7 @@ import { storesAt } from "../../../desired/secrets/secret-store.ts";
 import { type ComparedField, compareFields, type NodeFields, unset } from "../../../diff/compare-fields.ts";
 import { desiredKubernetesVersion } from "../../../diff/desired-kubernetes-version.ts";
 import type { NodeConfigs } from "../../../diff/digest-plan.ts";
-import { withImageForNode } from "../../../diff/image-for-node.ts";
+import { fitToNode } from "../../../diff/fit-to-node.ts";
 import type { KeyedHash } from "../../../diff/keyed-hash.ts";
 import { desireForRunning, followsRunningVersion } from "../../../plan/desire-for-running.ts";
 import { openBase } from "../../../plan/open-revision.ts";
@@ -99,6 +99,6 @@ async function render(source: Source, { spec, configs, ports, signal }: PlanCont
 
   return built.flatMap(builtOf).map((desired: DesiredState): NodeConfigs => {
     const live = liveAt.get(desired.node.address);
-    return { name: desired.node.name, desired: live && withImageForNode(desired, live, cluster.factory), live };
+    return { name: desired.node.name, desired: live && fitToNode(desired, live, cluster.factory), live };
   });
 }
