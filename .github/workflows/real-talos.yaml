@@ -20,11 +20,11 @@ jobs:
       fail-fast: false
       matrix:
         # From the oldest Talos that we support, and to the newest. Before 1.13, an upgrade uses another API.
-        talos: [v1.11.6, v1.14.7]
+        talos: [v1.11.6, v1.14.9]
         shard: [1/4, 2/4, 3/4, 4/4]
         include:
           - { talos: v1.11.6, upgrade: v1.12.11 }
-          - { talos: v1.14.7, upgrade: v1.15.0 }
+          - { talos: v1.14.9, upgrade: v1.15.0 }
     env:
       TALOS: ${{ matrix.talos }}
       UPGRADE: ${{ matrix.upgrade }}

@@ -3,7 +3,7 @@
  *
  * Such a worker rejects an older trustd, and so can't renew the certificate of its Talos API. That may show only at its
  * next boot, and then no config can reach it.
- * See Talos at commit 987903dcc713 (1.15 beta), hack/release.toml.
+ * See Talos v1.15.0, hack/release.toml.
  */
 
 import pMap from "p-map";
