@@ -1,6 +1,7 @@
 /** Boots a machine: initializes, installs if needed, and starts the services. */
 import { atLeast } from "../../../src/talos/images/talos-version.ts";
 import { imageKey, metaTags } from "../state/disk.ts";
+import { hasEtcdAddress, hasMembershipController } from "../state/etcd-settings.ts";
 import type { Machine } from "../state/machine.ts";
 import { earlyServices, lateServices, runningService } from "../state/services.ts";
 import { whyUndecodable } from "../state/validate-config.ts";
@@ -187,6 +188,8 @@ function verifyUpgrade(machine: Machine): string | undefined {
 
 function startPhase(machine: Machine): Phase {
   const needsEtcd = machine.role === "controlplane";
+  // The boot only waits for listed services. See Talos v1.15.0, v1alpha1_sequencer_tasks.go (`StartAllServices`).
+  const awaitsEtcd = needsEtcd && !hasMembershipController(machine);
   return phase("startEverything", {
     name: "startAllServices",
     ms: machine.timing.startMs,
@@ -195,11 +198,11 @@ function startPhase(machine: Machine): Phase {
       const waiting = canStartKubelet(machine) ? ["etcd"] : ["etcd", "kubelet"];
       const checked = lateServices(machine).filter((id) => !waiting.includes(id));
       for (const id of checked) machine.setService(id, "Starting");
-      if (needsEtcd) machine.setService("etcd", "Preparing");
+      if (awaitsEtcd) machine.setService("etcd", "Preparing");
       if (waiting.includes("kubelet")) startKubeletLater(machine);
       // The image is pulled before the process starts.
       machine.later(machine.timing.startMs / 2, () => {
-        if (needsEtcd) enableEtcdWithTime(machine);
+        if (needsEtcd) enableEtcdWhenPossible(machine);
         for (const id of checked) machine.setService(id, "Running", true);
         machine.changed();
       });
@@ -207,7 +210,7 @@ function startPhase(machine: Machine): Phase {
     },
     until: () =>
       machine.kubeletRunning &&
-      (!needsEtcd || machine.services.some(({ id, healthy }) => id === "etcd" && healthy === true)),
+      (!awaitsEtcd || machine.services.some(({ id, healthy }) => id === "etcd" && healthy === true)),
   });
 }
 
@@ -217,13 +220,21 @@ const hasTime = (machine: Machine) => !machine.faults.has("time-not-synced");
 /** The kubelet also waits for its KubeletSpec. It never gets one while a controller refuses its settings. */
 const canStartKubelet = (machine: Machine) => hasTime(machine) && machine.kubeletSpec !== undefined;
 
-function enableEtcdWithTime(machine: Machine): void {
-  machine.etcdEnabled = hasTime(machine);
+function enableEtcdWhenPossible(machine: Machine): void {
+  if (machine.stage !== "booting" && machine.stage !== "running") return;
+
+  machine.etcdEnabled = hasTime(machine) && hasEtcdAddress(machine);
   if (machine.etcdEnabled) return;
 
+  const isPreparing = machine.services.some(({ id, state }) => id === "etcd" && state === "Preparing");
+  const awaited = hasTime(machine) ? "etcd spec" : "time sync";
+  if (isPreparing) machine.setService("etcd", "Waiting", undefined, `Waiting for ${awaited}`);
+
   machine.later(1000, () => {
-    enableEtcdWithTime(machine);
-    if (machine.etcdEnabled) machine.changed();
+    enableEtcdWhenPossible(machine);
+    if (!machine.etcdEnabled) return;
+    if (!hasMembershipController(machine)) machine.setService("etcd", "Preparing");
+    machine.changed();
   });
 }
 

@@ -1,6 +1,8 @@
 /** The etcd service of one control plane node: how it bootstraps, joins, leaves and reports its health. */
 
 import { removalRefusal } from "../state/etcd-membership.ts";
+import { etcdPhaseOf, knowsMemberId } from "../state/etcd-phase.ts";
+import { hasMembershipController, overridesEtcdFlag } from "../state/etcd-settings.ts";
 import { readContent } from "../state/etcd-snapshot.ts";
 import type { Machine } from "../state/machine.ts";
 import type { ServicePhase } from "../state/services.ts";
@@ -14,6 +16,9 @@ const delaysMs = {
   noticeLostQuorum: 30_000,
   restart: 5000,
 };
+
+/** The membership controller only sees a request between two attempts to join, which take up to 15 seconds each. */
+const requestDelayMs = 10_000;
 
 export const learnerRefusal = "etcdserver: rpc not supported for learner";
 
@@ -39,6 +44,36 @@ export function bootstrapEtcd(machine: Machine, { failure, snapshot }: Recovery 
   machine.etcdProcess.failed = false;
   machine.setService("etcd", "Finished", undefined, "Bootstrap requested");
   machine.setService("etcd", "Preparing");
+  startCluster(machine, { failure, snapshot });
+}
+
+/**
+ * Hands a bootstrap to the membership controller, in place of an earlier request. The phase stays `joining` until the
+ * controller has acted. A failed recovery leaves no data, and the machine waits again.
+ */
+export function requestBootstrap(
+  machine: Machine,
+  flags: { readonly recovers: boolean; readonly skipsHashCheck: boolean },
+  { failure, snapshot }: Recovery,
+): void {
+  const { etcdProcess } = machine;
+  const request = { ...flags, isHandled: false };
+  etcdProcess.request = request;
+
+  const handle = () => {
+    request.isHandled = true;
+    etcdProcess.isLaunched = failure === undefined;
+    etcdProcess.recoveryError = failure && `failed to recover etcd from the snapshot: ${failure}`;
+    if (failure === undefined) {
+      listService(machine);
+      startCluster(machine, { snapshot });
+    }
+    machine.changed();
+  };
+  startSoon(machine, handle, requestDelayMs);
+}
+
+function startCluster(machine: Machine, { failure, snapshot }: Recovery): void {
   startSoon(machine, function start() {
     // Talos keeps trying to pull etcd's image.
     if (machine.faults.has("pull-fails")) return startSoon(machine, start);
@@ -77,8 +112,21 @@ export function leaveEtcd(machine: Machine): string | undefined {
   machine.etcdEnabled = false;
   if (member !== undefined) etcd.remove(member.id);
   machine.disk.etcdData = false;
-  report(machine, "Finished");
+  machine.etcdProcess.hasLeft = true;
+  if (serviceOf(machine) !== undefined) report(machine, "Finished");
   return undefined;
+}
+
+export const leaveRetryMs = 5000;
+
+/** Makes one of the membership controller's attempts to leave. Returns the reason if the attempt has failed. */
+export function tryToLeave(machine: Machine): string | undefined {
+  const phase = etcdPhaseOf(machine);
+  if (phase === undefined || phase === "preparing" || phase === "left") return undefined;
+  if (!machine.disk.etcdData) return leaveEtcd(machine);
+
+  if (!knowsMemberId(machine)) return "local etcd member ID is not known yet";
+  return machine.etcd.hasQuorum ? leaveEtcd(machine) : "context deadline exceeded";
 }
 
 /** etcd accepts one learner at a time, and only while it has a leader. */
@@ -92,16 +140,24 @@ function join(machine: Machine): void {
   etcd.addLearner(machine);
 }
 
-function startSoon(machine: Machine, start: () => void): void {
+function startSoon(machine: Machine, start: () => void, delayMs = delaysMs.start): void {
   const { etcdProcess } = machine;
   etcdProcess.cancelStart?.();
-  etcdProcess.cancelStart = later(machine, delaysMs.start, () => {
+  etcdProcess.cancelStart = later(machine, delayMs, () => {
     etcdProcess.cancelStart = undefined;
     start();
   });
 }
 
+/** Lists the service unless Talos can't build etcd's flags, and returns whether it is listed. */
+function listService(machine: Machine): boolean {
+  if (serviceOf(machine) === undefined && !overridesEtcdFlag(machine)) machine.setService("etcd", "Preparing");
+  return serviceOf(machine) !== undefined;
+}
+
 function startMember(machine: Machine): void {
+  if (hasMembershipController(machine) && !listService(machine)) return;
+
   const member = machine.etcd.members.find(({ address }) => address === machine.address);
   if (member?.learner) promoteLater(machine);
   if (member === undefined) crashLoop(machine, "Waiting");
@@ -154,6 +210,7 @@ function reportHealth(machine: Machine, problem: string | undefined, delayMs: nu
 
 function report(machine: Machine, state: ServicePhase, healthy?: boolean, message?: string): void {
   const service = serviceOf(machine);
+  machine.etcdProcess.wasHealthy ||= service?.healthy;
   if (service?.state === state && service.healthy === healthy) return;
   machine.setService("etcd", state, healthy, message);
   machine.changed();

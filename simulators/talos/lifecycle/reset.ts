@@ -1,9 +1,10 @@
 /** The reset sequence: leave etcd, stop, wipe, then reboot or halt. */
 
+import { hasMembershipController } from "../state/etcd-settings.ts";
 import type { Machine } from "../state/machine.ts";
 import { etcdPartitionOf } from "../state/partitions.ts";
 import { fail } from "./boot.ts";
-import { leaveEtcd } from "./etcd-member.ts";
+import { leaveEtcd, leaveRetryMs, tryToLeave } from "./etcd-member.ts";
 import { haltPhase, rebootPhase, stopBusPhase } from "./power.ts";
 import type { Phase } from "./sequencer.ts";
 import { brief, cleanupPhase, drainPhase, phase, stopAllPhases } from "./stop-phases.ts";
@@ -39,7 +40,30 @@ function resetPhases(machine: Machine, { graceful, reboot, system, userDisks }: 
   ];
 }
 
+const leaveTimeoutMs = 300_000;
+
+/** Since Talos 1.15, the task waits for the membership controller, which keeps trying. */
+function awaitLeavePhase(machine: Machine): Phase {
+  let problem: string | undefined;
+  let isOver = false;
+  const attempt = (leftMs: number) => {
+    problem = tryToLeave(machine);
+    isOver = problem === undefined || leftMs <= 0;
+    if (isOver) machine.changed();
+    else machine.later(leaveRetryMs, () => attempt(leftMs - leaveRetryMs));
+  };
+  return phase("leave", {
+    name: "leaveEtcd",
+    ms: 0,
+    begin: () => machine.later(machine.timing.stopMs, () => attempt(leaveTimeoutMs)),
+    until: () => isOver,
+    end: () => problem && `failed to leave cluster: failed to leave etcd cluster: ${problem}: context deadline exceeded`,
+  });
+}
+
 function leavePhase(machine: Machine): Phase {
+  if (hasMembershipController(machine)) return awaitLeavePhase(machine);
+
   return phase("leave", {
     name: "leaveEtcd",
     ms: machine.timing.stopMs,

@@ -4,6 +4,7 @@ import { MachineConfigSpecSchema } from "../../../src/adapters/talos/proto/resou
 import type { Machine } from "../state/machine.ts";
 import { readTimeSettings } from "../state/way-out.ts";
 import { isAtLeast } from "../version-profile.ts";
+import { etcdDescribers } from "./describe-etcd.ts";
 import { describeResource, describeValue } from "./describe-resource.ts";
 import { encodeYamlSpec } from "./encode-spec.ts";
 import type { ResourceDescription } from "./resource-store.ts";
@@ -41,11 +42,13 @@ export const clusterDescribers = {
     const memberID = member.id.toString(16).padStart(16, "0");
     return [describeResource("EtcdMembers.etcd.talos.dev", "local", { memberID })];
   }),
+  // From Talos 1.15 on, the simulated controller writes the spec.
   "EtcdSpecs.etcd.talos.dev": configured(({ role, profile, hostname: name, address }) =>
     role === "controlplane" && !isAtLeast(profile, "1.15")
       ? [describeResource("EtcdSpecs.etcd.talos.dev", "etcd", { name, advertisedAddresses: [address] })]
       : [],
   ),
+  ...etcdDescribers,
   "HostnameStatuses.net.talos.dev": ({ hostname, fullName }: Machine) => [
     describeResource("HostnameStatuses.net.talos.dev", "hostname", {
       hostname,

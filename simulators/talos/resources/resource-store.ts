@@ -15,6 +15,7 @@ export interface ResourceDescription {
   readonly created?: Date;
   readonly updated?: Date;
   readonly annotations?: Readonly<Record<string, string>>;
+  readonly finalizers?: readonly string[];
 }
 
 export interface StoredResource extends ResourceDescription {
@@ -104,7 +105,8 @@ export class ResourceStore {
 
 const key = ({ namespace, id }: Pick<ResourceDescription, "namespace" | "id">): string => `${namespace} ${id}`;
 
-function isSame(old: StoredResource, { updated = old.updated, yamlSpec, protoSpec }: ResourceDescription): boolean {
+function isSame(old: StoredResource, description: ResourceDescription): boolean {
+  const { updated = old.updated, yamlSpec, protoSpec, finalizers } = description;
   const isSameSpec = old.yamlSpec === yamlSpec && Buffer.from(old.protoSpec).equals(protoSpec);
-  return isSameSpec && old.updated.getTime() === updated.getTime();
+  return isSameSpec && old.finalizers?.join() === finalizers?.join() && old.updated.getTime() === updated.getTime();
 }

@@ -31,7 +31,11 @@ const registered: readonly (readonly [namespace: string, suffix: string, names: 
     "cri.talos.dev",
     "BaseRuntimeSpecConfigs@1.14 CustomizationConfigs@1.14! ImageCacheConfigs RegistryConfigs!1.12 SeccompProfiles",
   ],
-  ["etcd", "etcd.talos.dev", "EtcdConfigs EtcdMembers EtcdServiceSpecs@1.15 EtcdSpecs PKIStatuses"],
+  [
+    "etcd",
+    "etcd.talos.dev",
+    "EtcdBootstrapRequests@1.15 EtcdConfigs EtcdMembers EtcdMembershipStatuses@1.15 EtcdServiceSpecs@1.15 EtcdSpecs PKIStatuses",
+  ],
   ["files", "files.talos.dev", "EtcFileSpecs!1.12 EtcFileStatuses"],
   [
     "hardware",

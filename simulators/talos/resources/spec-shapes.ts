@@ -1,4 +1,5 @@
 /** The simulated specs: YAML keys, protobuf fields (api/resource/definitions) and table columns. */
+import { etcdPhases } from "../state/etcd-phase.ts";
 import type { SpecShape } from "./encode-spec.ts";
 
 export interface FilledType {
@@ -85,11 +86,22 @@ export const filledTypes = {
     owner: "k8s.ControlPlaneControllerManagerController",
     shape: { enabled: [1, "bool"], image: [2, "string"] },
   },
+  "EtcdBootstrapRequests.etcd.talos.dev": {
+    namespace: "etcd",
+    owner: "",
+    shape: { recoverFromSnapshot: [1, "bool"], recoverSkipHashCheck: [2, "bool"] },
+  },
   "EtcdMembers.etcd.talos.dev": {
     namespace: "etcd",
     owner: "etcd.MemberController",
     shape: { memberID: [1, "string"] },
     columns: { "Member ID": "{.memberID}" },
+  },
+  "EtcdMembershipStatuses.etcd.talos.dev": {
+    namespace: "etcd",
+    owner: "etcd.MembershipController",
+    shape: { phase: [1, { enum: etcdPhases }], memberID: [2, "string"], error: [3, "string"] },
+    columns: { Phase: "{.phase}", "Member ID": "{.memberID}", Error: "{.error}" },
   },
   "EtcdSpecs.etcd.talos.dev": {
     namespace: "etcd",

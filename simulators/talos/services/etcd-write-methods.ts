@@ -2,15 +2,18 @@
 import { gzipSync } from "node:zlib";
 import { Code, ConnectError, type ServiceImpl } from "@connectrpc/connect";
 import type { MachineService } from "../../../src/adapters/talos/proto/machine/machine_pb.ts";
-import { leaveEtcd } from "../lifecycle/etcd-member.ts";
+import { leaveEtcd, leaveRetryMs, tryToLeave } from "../lifecycle/etcd-member.ts";
 import { pause } from "../lifecycle/pause.ts";
 import type { Etcd } from "../state/etcd.ts";
 import { removalRefusal } from "../state/etcd-membership.ts";
+import { etcdPhaseOf } from "../state/etcd-phase.ts";
+import { hasMembershipController } from "../state/etcd-settings.ts";
 import { createDatabase, createSnapshot, type SnapshotOptions } from "../state/etcd-snapshot.ts";
 import type { Machine } from "../state/machine.ts";
 import { anyEtcd, localEtcd, quorateEtcd, requireLeader, unknown } from "./etcd-client.ts";
 import { describeAlarm } from "./etcd-methods.ts";
 import { recordWrite } from "./record-write.ts";
+import { requireControlPlane } from "./require-control-plane.ts";
 import { tar } from "./tar.ts";
 
 type EtcdWriteMethods = Pick<
@@ -54,6 +57,8 @@ export function createEtcdWriteMethods(machine: Machine): EtcdWriteMethods {
     },
     etcdLeaveCluster: async (_, call) => {
       recordWrite(machine, "EtcdLeaveCluster");
+      if (hasMembershipController(machine)) return requestLeave(machine, call.signal);
+
       const etcd = await anyEtcd(machine, "etcd leave", call);
       await requireLeader(machine, etcd, call);
       await leave(machine, etcd, call.signal);
@@ -130,6 +135,15 @@ function remove(etcd: Etcd, memberId: bigint): void {
   const refusal = removalRefusal(etcd, member);
   if (refusal !== undefined) throw unknown(`failed to remove member: ${prefix}: ${refusal}`);
   etcd.remove(memberId);
+}
+
+/** Waits for the membership controller until the caller gives up. See Talos v1.15.0, internal/pkg/etcd/requests.go. */
+async function requestLeave(machine: Machine, signal: AbortSignal) {
+  requireControlPlane(machine, "etcd leave");
+  if (etcdPhaseOf(machine) === "preparing") throw unknown("etcd is not ready yet");
+
+  while (tryToLeave(machine) !== undefined) await pause(machine, leaveRetryMs, signal);
+  return { messages: [{}] };
 }
 
 const [leaveTries, leaveEveryMs] = [30, 10_000];

@@ -42,8 +42,8 @@ function foldersOf(machine: Machine): readonly string[] {
   return [...new Set([...standardFolders, ...etcdFolders(machine), ...workloads].flatMap(withParents))].sort();
 }
 
-function etcdFolders({ services, disk }: Machine): readonly string[] {
-  if (!services.some(({ id }) => id === "etcd")) return [];
+function etcdFolders({ services, disk, etcdEnabled }: Machine): readonly string[] {
+  if (!etcdEnabled && !disk.etcdData && !services.some(({ id }) => id === "etcd")) return [];
   return [disk.etcdData ? "/var/lib/etcd/member" : "/var/lib/etcd"];
 }
 

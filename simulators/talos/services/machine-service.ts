@@ -210,6 +210,7 @@ function readLog(machine: Machine, { namespace, id }: LogsRequest): readonly str
 
   const service = machine.services.find((one) => one.id === id);
   if (service === undefined) throw new ConnectError(`log "${id}" was not registered`, Code.Unknown);
+  if (id === "machined" && machine.tryLog.length > 0) return machine.tryLog.map((line) => `[talos] ${line}`);
   return broken.has(id) ? crashLog(activeConfig, id) : [`${id}: ${service.state}: ${service.message}`];
 }
 

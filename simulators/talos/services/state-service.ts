@@ -122,7 +122,7 @@ function changeToEvent(change: ResourceChange): EventInit {
 }
 
 function toMessage(stored: StoredResource): MessageInitShape<typeof ResourceSchema> {
-  const { namespace, type, id, owner, annotations = {} } = stored;
+  const { namespace, type, id, owner, annotations = {}, finalizers = [] } = stored;
   return {
     metadata: {
       namespace,
@@ -134,6 +134,7 @@ function toMessage(stored: StoredResource): MessageInitShape<typeof ResourceSche
       created: timestampFromDate(stored.created),
       updated: timestampFromDate(stored.updated),
       annotations: { ...annotations },
+      finalizers: [...finalizers],
     },
     spec: { protoSpec: stored.protoSpec, yamlSpec: stored.yamlSpec },
   };

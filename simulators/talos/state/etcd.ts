@@ -31,6 +31,14 @@ export interface EtcdProcess {
   /** Unix milliseconds. */
   bootstrappedAt?: number;
   failed?: boolean;
+  /** Since Talos 1.15, a bootstrap is a request to a controller. */
+  request?: { readonly recovers: boolean; readonly skipsHashCheck: boolean; isHandled: boolean };
+  /** The controller has decided to start a new cluster, which has no data yet. */
+  isLaunched?: boolean;
+  recoveryError?: string;
+  hasLeft?: boolean;
+  /** Talos learns the member ID once etcd is healthy, and the membership status keeps it. */
+  wasHealthy?: boolean;
   /** How long the health check takes to notice that the member works. */
   healthyAfterMs?: number;
   nextHealth?: { readonly problem: string | undefined; cancel(): void } | undefined;

@@ -19,7 +19,7 @@ import { Sequencer } from "../lifecycle/sequencer.ts";
 import { stageAtPhase, stageAtStart } from "../lifecycle/stages.ts";
 import type { Timing } from "../lifecycle/timing.ts";
 import { type ResourceDescription, ResourceStore } from "../resources/resource-store.ts";
-import { type VersionProfile, versionProfile } from "../version-profile.ts";
+import { isAtLeast, type VersionProfile, versionProfile } from "../version-profile.ts";
 import { type UnmetCondition, unmetConditions } from "./conditions.ts";
 import { type BootEntry, Disk, imageKey, metaTags } from "./disk.ts";
 import type { Etcd, EtcdAlarm, EtcdProcess } from "./etcd.ts";
@@ -168,6 +168,8 @@ export class Machine {
   awaitsApi = false;
   /** The address that it has in the network of its first config, which `address` may not be in. */
   leasedAddress: string | undefined;
+  /** The first config that was ever active on it. */
+  firstConfig: Uint8Array | undefined;
   /** The virtual IPs that this machine holds. An election decides about those that a config names. */
   virtualAddresses: readonly string[] = [];
   bootId: string = randomUUID();
@@ -187,6 +189,8 @@ export class Machine {
   savesSinceBoot = 0;
   /** Version of the active MachineConfig. It counts changes that nobody has read, too. */
   configVersion = 1;
+  /** What machined has logged about try mode in this boot. */
+  tryLog: string[] = [];
   /** Set if it has joined Omni. The simulator has no such server. */
   sideroLink: { readonly host: string; readonly connected: boolean } | undefined;
   /** When the active MachineConfig was created and last updated. */
@@ -195,6 +199,7 @@ export class Machine {
   medium: BootEntry | undefined;
   #active: Uint8Array | undefined;
   #cancelRevert: (() => void) | undefined;
+  #configBeforeTry: Uint8Array | undefined;
   #toldStatus = "";
   #lastStampMs: number;
   #isSettingUp = true;
@@ -228,6 +233,7 @@ export class Machine {
     this.disk.etcdData = configured && this.role === "controlplane";
     this.disks = blockDevices(description);
     this.#active = config;
+    this.firstConfig = config;
     this.stage = configured ? "running" : "maintenance";
     this.podsReady = configured;
     this.nodeReady = configured;
@@ -453,13 +459,22 @@ export class Machine {
     this.changed();
   }
 
-  /** Activates without storing. After `timeoutMs`, it restores the config that was active when the timer started. */
+  /**
+   * Activates without storing. After `timeoutMs`, it restores the config that was active before.
+   *
+   * Since Talos 1.14.3, that is the config before the first of several overlapping tries.
+   * See Talos v1.14.9, internal/app/machined/pkg/runtime/v1alpha1/v1alpha1_runtime.go.
+   */
   tryConfig(config: Uint8Array, timeoutMs: number): void {
-    const before = this.#active;
+    const keepsFirst = isAtLeast(this.profile, "1.14") && !/^v1\.14\.[0-2]\b/.test(this.version);
+    const before = keepsFirst && this.#cancelRevert ? this.#configBeforeTry : this.#active;
+    this.#configBeforeTry = before;
     this.cancelRevert();
+    this.tryLog.push("apply config request: mode try");
     // The client chose this timeout and counts it in its own time.
     this.#cancelRevert = this.later(timeoutMs * this.#surroundings.speed, () => {
       this.#cancelRevert = undefined;
+      this.tryLog.push("rolling back the configuration");
       if (before !== undefined) this.activate(before);
     });
     this.activate(config);
@@ -475,6 +490,7 @@ export class Machine {
   activate(config: Uint8Array | undefined): void {
     if (config !== this.#active) this.#countConfig();
     this.#active = config;
+    this.firstConfig ??= config;
     this.changed();
   }
 
@@ -522,6 +538,7 @@ export class Machine {
     this.bootTime = this.clock.now();
     this.rebootPending = false;
     this.savesSinceBoot = 0;
+    this.tryLog = [];
     this.#active = undefined;
     this.imageStore.forget(["inmem"]);
     this.events.clear();
