@@ -1,6 +1,7 @@
 /** Tells a Kubernetes API that is down from one that only this runner can't reach. */
 
 import type { Node } from "../desired/cluster/cluster.ts";
+import { isFailing } from "./etcd-state.ts";
 import type { ClusterObservation, ObservedNode } from "./observation.ts";
 import { failedPods } from "./static-pods.ts";
 
@@ -30,11 +31,10 @@ export function isRunnerCutOff({ nodes, kubernetes }: ClusterObservation, change
 export function lacksApiServer({ reading }: ObservedNode): boolean {
   if (reading.kind !== "read") return false;
 
-  const { services, reachesApi } = reading.facts;
+  const { etcdState, reachesApi } = reading.facts;
   if (reachesApi === false) return true;
 
   // An API server uses only the etcd member on its own node.
   // See Talos v1.13.9, internal/app/machined/pkg/controllers/k8s/control_plane.go.
-  const lacksEtcd = services.some(({ id, healthy }) => id === "etcd" && !healthy);
-  return lacksEtcd || failedPods(reading.facts).some(({ name }) => name === "kube-apiserver");
+  return isFailing(etcdState) || failedPods(reading.facts).some(({ name }) => name === "kube-apiserver");
 }

@@ -8,11 +8,6 @@ export interface MachineProbe {
    * See Talos v1.13.9, internal/app/apid/pkg/provider/provider.go.
    */
   inspect(node: Node, abortable: Abortable): Promise<MachineReading>;
-  /**
-   * Checks whether the node has etcd data or has accepted a bootstrap request.
-   * @throws UserError if the result is unknown, such as early in a boot
-   */
-  hasEtcdData(node: Node, abortable: Abortable): Promise<boolean>;
   /** Lists the volumes of a configured node. @throws UserError if the node is unreachable */
   volumes(node: Node, abortable: Abortable): Promise<readonly NodeVolume[]>;
   /**

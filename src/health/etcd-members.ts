@@ -1,6 +1,7 @@
 /** Combines what the control plane nodes report about etcd into one list of members. */
 import type { Node } from "../desired/cluster/cluster.ts";
-import type { EtcdFacts, EtcdMember, ObservedNode, ServiceFacts } from "./observation.ts";
+import { type EtcdState, etcdStateOf, isStopped } from "./etcd-state.ts";
+import type { EtcdFacts, EtcdMember, ObservedNode } from "./observation.ts";
 
 export interface EtcdMemberView {
   /** The member ID in hexadecimal. */
@@ -12,6 +13,8 @@ export interface EtcdMemberView {
   readonly node?: Node;
   /** The member's own status. Undefined if the member doesn't respond. */
   readonly facts?: EtcdFacts;
+  /** Undefined if the member's node couldn't be read. */
+  readonly state?: EtcdState;
   /** Why the member doesn't count for the quorum. */
   readonly problem?: string;
 }
@@ -53,6 +56,7 @@ export function etcdMembers(nodes: readonly ObservedNode[]): readonly EtcdMember
       isLearner: member.isLearner || facts?.isLearner === true,
       node: owner?.node,
       facts,
+      state: owner && etcdStateOf(owner),
       problem,
     };
   });
@@ -112,25 +116,23 @@ export function whyUnhealthy(observed: ObservedNode): string | undefined {
   if (reading.kind === "maintenance") return "node in maintenance mode";
   if (reading.kind !== "read") return "node unreachable";
 
-  const facts = reading.facts.etcd;
-  const service = etcdService(observed);
-  if (facts === undefined) {
-    return service?.state === "Running"
-      ? "etcd isn't responding"
-      : `etcd service is ${service?.state ?? "not started"}`;
-  }
+  const { etcd: facts, etcdState: state } = reading.facts;
+  if (state.kind === "none") return "etcd doesn't run on a worker";
+  if (isStopped(state)) return state.reason;
+  if (facts === undefined) return "etcd isn't responding";
 
   if (!hasLeader(facts)) return "no leader";
   if (facts.isLearner) return "joining";
-  if (service?.healthy === false) return "etcd service is unhealthy";
+  if (!state.isHealthy) return "etcd service is unhealthy";
   if (facts.errors.length > 0) return "etcd reports errors";
   if (facts.members === undefined) return "member list unreadable";
   return facts.alarms === undefined ? "alarms unreadable" : undefined;
 }
 
-/** Finds etcd among the node's Talos services. */
-export function etcdService({ reading }: ObservedNode): ServiceFacts | undefined {
-  return reading.kind === "read" ? reading.facts.services.find(({ id }) => id === "etcd") : undefined;
+/** Like `whyUnhealthy`, but with the details that Talos gives, which may differ from one reading to the next. */
+export function explainUnhealthy(observed: ObservedNode): string | undefined {
+  const state = etcdStateOf(observed);
+  return isStopped(state) && state.detail ? `${state.reason} (${state.detail})` : whyUnhealthy(observed);
 }
 
 /** Checks whether the member knows a leader. Without one, etcd reports the id 0. */

@@ -1,6 +1,7 @@
 /** Diagnoses the states in which the control plane nodes don't form a single etcd cluster with a leader. */
 import type { Problem } from "../shared/errors.ts";
-import { type EtcdSource, etcdService, etcdSources, hasLeader, quorumOf, whyUnhealthy } from "./etcd-members.ts";
+import { type EtcdSource, etcdSources, explainUnhealthy, hasLeader, quorumOf } from "./etcd-members.ts";
+import { etcdStateOf, isFailing, isStopped } from "./etcd-state.ts";
 import type { GateCode, GateFinding } from "./gate.ts";
 import type { ObservedNode } from "./observation.ts";
 import type { Abortable } from "./probes.ts";
@@ -31,9 +32,22 @@ export function findEtcdOutage(nodes: readonly ObservedNode[]): GateFinding | un
 
   const controlPlanes = nodes.filter(({ node }) => node.role === "controlplane");
   const code = classifyOutage(controlPlanes, sources);
-  const evidence = controlPlanes.map((observed) => `${observed.node.name}: ${whyUnhealthy(observed)}`);
+  const evidence = controlPlanes.map((observed) => `${observed.node.name}: ${explainUnhealthy(observed)}`);
   const { message, hint } = outages[code];
-  return { code, severity: "error", message, hint: findCredentialHint(nodes) ?? hint, evidence };
+  const unstartedHint = code === "etcd_unreadable" ? findUnstartedHint(controlPlanes) : undefined;
+  return { code, severity: "error", message, hint: findCredentialHint(nodes) ?? unstartedHint ?? hint, evidence };
+}
+
+/** Returns the advice for a node on which Talos hasn't started etcd, so that there is no service to look at. */
+function findUnstartedHint(controlPlanes: readonly ObservedNode[]): string | undefined {
+  const unstarted = controlPlanes.find((observed) => {
+    const state = etcdStateOf(observed);
+    return isStopped(state) && !state.hasService;
+  });
+  if (unstarted === undefined) return undefined;
+
+  const { name, address } = unstarted.node;
+  return `If ${name} has just booted, wait. Otherwise check etcd's settings in its config, and read \`talosctl -n ${address} logs controller-runtime\`.`;
 }
 
 /** Returns the advice for a talosconfig that no control plane node accepts, as after a rotation of the Talos CA. */
@@ -57,20 +71,19 @@ function classifyOutage(controlPlanes: readonly ObservedNode[], sources: readonl
   }
 
   // A member that starts without a quorum is running, but doesn't respond to requests.
-  const running = controlPlanes.map(etcdService).filter((service) => service?.state === "Running");
-  const isStalled = running.length < quorum && running.some((service) => service?.healthy === false);
+  const running = controlPlanes.map(etcdStateOf).filter((state) => state?.kind === "running");
+  const isStalled = running.length < quorum && running.some(isFailing);
   return isStalled ? "etcd_quorum_lost" : "etcd_unreadable";
 }
 
 /**
- * Checks that etcd is still preparing on every node that isn't in maintenance mode.
+ * Checks that etcd is waiting on every node that isn't in maintenance mode.
  *
  * An unreachable node may run etcd. A bootstrap next to it would make a second cluster.
- * See Talos v1.13.9, internal/app/machined/pkg/system/services/etcd.go.
  */
 function awaitsBootstrap(controlPlanes: readonly ObservedNode[]): boolean {
   const configured = controlPlanes.filter(({ reading }) => reading.kind !== "maintenance");
-  return configured.length > 0 && configured.every((observed) => etcdService(observed)?.state === "Preparing");
+  return configured.length > 0 && configured.every((observed) => etcdStateOf(observed)?.kind === "waiting");
 }
 
 /**

@@ -1,4 +1,5 @@
-import { countVotes, type EtcdMemberView, etcdMembers, etcdService } from "./etcd-members.ts";
+import { countVotes, type EtcdMemberView, etcdMembers } from "./etcd-members.ts";
+import { etcdLogId, etcdStateOf, isFailing } from "./etcd-state.ts";
 import type { ObservedNode } from "./observation.ts";
 
 /**
@@ -16,14 +17,13 @@ export function damagedMemberHint(nodes: readonly ObservedNode[], only?: string)
 
   const { name, address } = damaged.node;
   return (
-    `If etcd stays down on ${name}, check \`talosctl -n ${address} logs etcd\`. ` +
+    `If etcd stays down on ${name}, check \`talosctl -n ${address} logs ${etcdLogId(etcdStateOf(damaged))}\`. ` +
     `If its data is damaged, run \`reset ${name} --partitions EPHEMERAL --confirm ${name}\` to rebuild it from the other members. ` +
     "This also erases the node's host paths, local volumes and container images."
   );
 }
 
 function isEtcdDown(observed: ObservedNode, members: readonly EtcdMemberView[]): boolean {
-  const service = etcdService(observed);
-  if (service === undefined || service.healthy) return false;
+  if (!isFailing(etcdStateOf(observed))) return false;
   return members.some(({ node, facts, isLearner }) => node?.name === observed.node.name && !facts && !isLearner);
 }

@@ -8,6 +8,7 @@ import type { Stored } from "../shared/stored-schema.ts";
 import type { StaticPod } from "../talos/images/kubernetes-images.ts";
 import type { Role } from "../talos/role.ts";
 import type { cordonMarkSchema } from "./cordon-mark-schema.ts";
+import type { EtcdState } from "./etcd-state.ts";
 
 export interface ClusterObservation {
   readonly nodes: readonly ObservedNode[];
@@ -105,7 +106,8 @@ export interface NodeFacts extends BootFacts {
   readonly virtualAddresses: readonly string[];
   /** The link to Omni. Undefined if neither the config nor a kernel argument sets one up. */
   readonly sideroLink?: "connected" | "disconnected";
-  /** Undefined on workers, and if etcd doesn't respond. */
+  readonly etcdState: EtcdState;
+  /** The member's own status. Undefined on workers, and if etcd doesn't respond. */
   readonly etcd?: EtcdFacts;
 }
 

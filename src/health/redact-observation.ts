@@ -13,9 +13,10 @@ import type { LiveNodes } from "../diff/live-nodes.ts";
 import { createRedactor, type Redactor } from "../diff/redaction/create-redactor.ts";
 import { ignoreUserError } from "../shared/errors.ts";
 import type { MachineConfig } from "../talos/tree/machine-config.ts";
+import { type EtcdState, isStopped } from "./etcd-state.ts";
 import { findPrivateNames, type NamesInGit } from "./find-private-names.ts";
 import type { NodeTarget } from "./intent.ts";
-import type { ClusterObservation, KubernetesReading, ObservedNode } from "./observation.ts";
+import type { ClusterObservation, KubernetesReading, NodeFacts, ObservedNode } from "./observation.ts";
 import { publicTokens } from "./observe-cluster.ts";
 import type { Abortable } from "./probes.ts";
 
@@ -33,7 +34,7 @@ interface RedactionSource {
 
 /**
  * Teaches the redactor the cluster's private names, and returns the observation with redacted reasons for each node's
- * unmet conditions. If a node's config can't be read, its reasons are withheld.
+ * unmet conditions and stopped etcd. If a node's config can't be read, its reasons are withheld.
  */
 export async function redactObservation(
   observation: ClusterObservation,
@@ -47,7 +48,7 @@ export async function redactObservation(
   // A repository without configs has no secret references either.
   const mayHaveReferences = hasConfigs(cluster);
   const readConfig = ({ node, reading }: ObservedNode) =>
-    reading.kind === "read" && (mayHaveReferences || reading.facts.unmetConditions.length > 0)
+    reading.kind === "read" && (mayHaveReferences || hasReasons(reading.facts))
       ? readLiveConfig(node, liveNodes, abortable).catch(ignoreUserError)
       : undefined;
   const [live, inGit] = await Promise.all([
@@ -64,6 +65,10 @@ export async function redactObservation(
   const nodes = observation.nodes.map((node, index) => withRedactedReasons(node, live[index], { redactor, tokens }));
   const kubernetes = withRedactedProblem(observation.kubernetes, redactor);
   return { ...observation, nodes, kubernetes, suspectNames: found?.suspectNames };
+}
+
+function hasReasons({ unmetConditions, etcdState }: NodeFacts): boolean {
+  return unmetConditions.length > 0 || (isStopped(etcdState) && etcdState.output !== undefined);
 }
 
 async function readLiveConfig(node: Node, liveNodes: LiveNodes, abortable: Abortable) {
@@ -89,7 +94,7 @@ function withRedactedReasons(
   { redactor, tokens }: { readonly redactor: Redactor; readonly tokens: readonly string[] },
 ): ObservedNode {
   const { node, reading } = observed;
-  if (reading.kind !== "read" || reading.facts.unmetConditions.length === 0) return observed;
+  if (reading.kind !== "read" || !hasReasons(reading.facts)) return observed;
 
   // If the shared redactor learned all of the node's secrets, a pull request could guess a secret, and see from the
   // redacted output that the guess is right.
@@ -97,9 +102,13 @@ function withRedactedReasons(
   if (config) nodeRedactor.learn(config);
   for (const token of tokens) nodeRedactor.allow(token);
 
-  const unmetConditions = reading.facts.unmetConditions.map(({ name, reason }) => ({
-    name,
-    reason: config ? nodeRedactor.liveText(redactor.liveText(reason)) : "details withheld",
-  }));
-  return { node, reading: { ...reading, facts: { ...reading.facts, unmetConditions } } };
+  const redact = (text: string) => (config ? nodeRedactor.liveText(redactor.liveText(text)) : "details withheld");
+  const unmetConditions = reading.facts.unmetConditions.map(({ name, reason }) => ({ name, reason: redact(reason) }));
+  const etcdState = withDetail(reading.facts.etcdState, redact);
+  return { node, reading: { ...reading, facts: { ...reading.facts, unmetConditions, etcdState } } };
+}
+
+function withDetail(state: EtcdState, redact: (text: string) => string): EtcdState {
+  if (!isStopped(state) || state.output === undefined) return state;
+  return { ...state, detail: state.detail ?? redact(state.output.lines().join("\n")) };
 }

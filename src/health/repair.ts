@@ -5,7 +5,8 @@
 import type { Node } from "../desired/cluster/cluster.ts";
 import { presentIn } from "./absent-workers.ts";
 import { isApiDown } from "./api-outage.ts";
-import { etcdService, etcdSources } from "./etcd-members.ts";
+import { etcdSources } from "./etcd-members.ts";
+import { etcdStateOf, isFailing } from "./etcd-state.ts";
 import { asWarning, errorsOf, type GateCode, type GateFinding } from "./gate.ts";
 import { gateEtcdLoss } from "./gates/gate-etcd-loss.ts";
 import { gateNodeHealth } from "./gates/gate-node-health.ts";
@@ -110,7 +111,7 @@ export function isSoleMemberDown(observation: ClusterObservation): boolean {
   const [only, ...others] = observation.nodes.filter(({ node }) => node.role === "controlplane");
   if (only === undefined || others.length > 0 || etcdSources([only]).length > 0) return false;
 
-  return etcdService(only)?.healthy === false && observation.kubernetes.kind === "problem";
+  return isFailing(etcdStateOf(only)) && observation.kubernetes.kind === "problem";
 }
 
 /**

@@ -255,7 +255,14 @@ const table = [
         /** A patch can have the same document twice. */
         "patch-repeats-documents",
       ],
-      3: ["checks-ptp-devices"],
+      3: [
+        "checks-ptp-devices",
+        /**
+         * Overlapping tries roll back to the config before the first one.
+         * See Talos v1.14.9, internal/app/machined/pkg/runtime/v1alpha1/v1alpha1_runtime.go.
+         */
+        "reverts-overlapping-tries",
+      ],
       5: [
         /** A patch keeps the selectors and sizes that it omits. See Talos v1.14.5, pkg/machinery/config/merge/merge.go. */
         "patch-keeps-omitted",
@@ -277,11 +284,16 @@ const table = [
         /** etcd's CA and its member have documents of their own, and a generated config uses them. */
         "etcd-documents",
         /**
+         * `EtcdMembershipStatus` reports whether a node waits for etcd, whose service isn't listed until it starts.
+         * See Talos v1.15.0, internal/app/machined/pkg/controllers/etcd/membership.go.
+         */
+        "etcd-membership-status",
+        /**
          * Talos restarts etcd when its settings change.
          * See Talos v1.15.0, internal/app/machined/pkg/controllers/etcd/service.go.
          */
         "restarts-etcd",
-        /** A generated config has a `DiskSMARTConfig` and a health port for Flannel, and lets KubePrism ask for `/readyz`. */
+        /** A generated config has a `DiskSMARTConfig` and Flannel's health port, and lets KubePrism ask for `/readyz`. */
         "generates-health-checks",
         /** A generated config has a `WorkloadResourceConfig` with the memory that Talos reserves by default. */
         "generates-reserved-memory",

@@ -81,9 +81,19 @@ export function nodeFacts(name: string, controlPlanes: readonly string[], change
     fallbackPending: false,
     stagedConfig: false,
     virtualAddresses: [],
+    etcdState: isControlPlane(name) ? etcdStateFor(changes.services) : { kind: "none" },
     ...others,
     ...(etcd !== undefined && { etcd }),
   };
+}
+
+/** etcd is healthy unless a test lists its service in another state. */
+function etcdStateFor(services: NodeFacts["services"] = []): NodeFacts["etcdState"] {
+  const { state = "Running", healthy = true } = services.find(({ id }) => id === "etcd") ?? {};
+  if (state === "Running") return { kind: "running", isHealthy: healthy };
+
+  const diagnosis = { reason: `etcd service is ${state}`, hasService: true };
+  return state === "Preparing" ? { kind: "waiting", ...diagnosis } : { kind: "down", hasData: true, ...diagnosis };
 }
 
 const isControlPlane = (name: string): boolean => node(name).role === "controlplane";

@@ -57,7 +57,8 @@ function awaitLeavePhase(machine: Machine): Phase {
     ms: 0,
     begin: () => machine.later(machine.timing.stopMs, () => attempt(leaveTimeoutMs)),
     until: () => isOver,
-    end: () => problem && `failed to leave cluster: failed to leave etcd cluster: ${problem}: context deadline exceeded`,
+    end: () =>
+      problem && `failed to leave cluster: failed to leave etcd cluster: ${problem}: context deadline exceeded`,
   });
 }
 

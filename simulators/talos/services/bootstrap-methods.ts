@@ -53,7 +53,11 @@ function refuseBootstrap(machine: Machine): void {
   }
   requireControlPlane(machine, "bootstrap");
   if (machine.faults.has("time-not-synced")) throw refused(Code.FailedPrecondition, "time is not in sync yet");
-  if (hasMembershipController(machine)) return refuseRequest(machine);
+  if (hasMembershipController(machine)) refuseRequest(machine);
+  else refuseOverData(machine);
+}
+
+function refuseOverData(machine: Machine): void {
   if (machine.disk.etcdData) throw refused(Code.AlreadyExists, "etcd data directory is not empty");
   if (interruptFirstWrite(machine)) throw refused(Code.Unknown, "etcd data directory is not empty");
 }

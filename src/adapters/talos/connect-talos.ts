@@ -139,7 +139,6 @@ export async function connectTalos(options: TalosOptions): Promise<TalosConnecti
       isNotFound: async (...args) => (await nodes()).isNotFound(...args),
     },
     machines: {
-      hasEtcdData: async (...args) => (await control()).hasEtcdData(...args),
       volumes: async (node, abortable) => (await nodes()).volumes(node, abortable),
       folders: async (node, abortable) => (await nodes()).folders(node, abortable),
       inspect: async (node, abortable) =>

@@ -6,7 +6,7 @@ import type { NodeControl } from "../../operations/ports/node-control.ts";
 import type { CallLimits } from "./connection/call-limits.ts";
 import type { CallNode } from "./connection/call-node.ts";
 import { apply } from "./writing/apply.ts";
-import { createEtcd, etcdDataCall, streamSnapshot } from "./writing/etcd.ts";
+import { createEtcd, streamSnapshot } from "./writing/etcd.ts";
 import { createExecute } from "./writing/execute.ts";
 import { createImages } from "./writing/images.ts";
 import type { ContextRequest, IssuedTalosconfig } from "./writing/issue-talosconfig.ts";
@@ -15,7 +15,6 @@ import { createMeta } from "./writing/meta.ts";
 import { createSequences } from "./writing/sequences.ts";
 
 export interface OpenControl extends Omit<NodeControl, "applyFirstConfig"> {
-  hasEtcdData(node: Node, abortable: Abortable): Promise<boolean>;
   kubeconfig(node: Node, abortable: Abortable): Promise<string>;
   issueTalosconfig(node: Node, request: ContextRequest, abortable: Abortable): Promise<IssuedTalosconfig>;
 }
@@ -32,7 +31,6 @@ export function openControl(call: CallNode, roles: () => readonly string[], limi
     ...createEtcd(execute, workMs),
     apply: (node, request, { signal }) => apply(node, request, { execute, signal }),
     snapshot: (node, { signal }) => streamSnapshot(node, { execute, limitMs: workMs, signal }),
-    hasEtcdData: (node, abortable) => execute(node, etcdDataCall, abortable),
     issueTalosconfig: async (node, request, { signal }) =>
       (await import("./writing/issue-talosconfig.ts")).requestTalosconfig(node, request, { execute, signal }),
     kubeconfig: (node, { signal }) => fetchKubeconfig(node, { execute, signal }),

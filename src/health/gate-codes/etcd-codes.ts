@@ -147,6 +147,6 @@ export const etcdCodes = {
     areas: ["etcd"],
     severity: "error",
     when: "etcd's state can't be read",
-    fix: "Check the connection to the control plane nodes, and `talosctl logs etcd`.",
+    fix: "Check the connection to the control plane nodes, and why etcd is down on each of them.",
   },
 } satisfies Record<string, GateRow>;

@@ -4,13 +4,13 @@ import {
   type EtcdMemberView,
   type EtcdSource,
   etcdMembers,
-  etcdService,
   etcdSources,
   newestRaftIndex,
 } from "../etcd-members.ts";
 import { findEtcdOutage } from "../etcd-outage.ts";
 import { damagedMemberHint } from "../etcd-repair.ts";
 import { defragmentHint } from "../etcd-space.ts";
+import { etcdLogId, etcdStateOf } from "../etcd-state.ts";
 import type { GateFinding } from "../gate.ts";
 import type { ObservedNode } from "../observation.ts";
 
@@ -74,7 +74,7 @@ export function gateRedundancy(nodes: readonly ObservedNode[]): readonly GateFin
  */
 function runsAnotherEtcd(observed: ObservedNode, sourcesWithMemberList: readonly EtcdSource[]): boolean {
   const [source] = etcdSources([observed]);
-  const isRunning = etcdService(observed)?.state === "Running";
+  const isRunning = etcdStateOf(observed)?.kind === "running";
   return isRunning && sourcesWithMemberList.every(({ facts }) => facts.leaderId !== source?.facts.leaderId);
 }
 
@@ -122,7 +122,7 @@ function gateAgreement(sources: readonly EtcdSource[]): readonly GateFinding[] {
 function gateMembers(members: readonly EtcdMemberView[], missing: readonly ObservedNode[]): readonly GateFinding[] {
   const evidence = members.filter(({ node }) => node === undefined).map(describeMember);
   for (const observed of missing) {
-    const state = etcdService(observed)?.state === "Preparing" ? "waiting to join" : "not a member";
+    const state = etcdStateOf(observed)?.kind === "waiting" ? "waiting to join" : "not a member";
     evidence.push(`${observed.node.name}: ${state}`);
   }
   if (evidence.length === 0) return [];
@@ -138,7 +138,8 @@ export function gateQuorum(members: readonly EtcdMemberView[]): readonly GateFin
   if (healthy >= quorum) return [];
 
   const message = `Only ${healthy} of ${voters} voting etcd members are healthy, and the quorum is ${quorum}`;
-  const hint = "Wait 20 seconds if a member has just started or joined. Otherwise read its log: `talosctl logs etcd`.";
+  const log = etcdLogId(members.find(({ problem }) => problem !== undefined)?.state);
+  const hint = `Wait 20 seconds if a member has just started or joined. Otherwise read its log: \`talosctl logs ${log}\`.`;
   return [{ code: "etcd_quorum", severity: "error", message, evidence: members.map(describeMember), hint }];
 }
 

@@ -4,7 +4,7 @@ import { whyUnhealthy } from "../../health/etcd-members.ts";
 import { findEtcdOutage } from "../../health/etcd-outage.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import type { ClusterObservation } from "../../health/observation.ts";
-import { bootstrapEtcd, type EtcdStart, firstControlPlane } from "../steps/bootstrap-etcd.ts";
+import { bootstrapEtcd, findEtcdStart, firstControlPlane } from "../steps/bootstrap-etcd.ts";
 import { awaitCluster, type Condition, describeNodes, whyMet } from "./await-cluster.ts";
 import { haveBooted } from "./plan-talos.ts";
 import type { Stage, StageSource } from "./stage.ts";
@@ -14,7 +14,8 @@ const controlPlanesOf = (nodes: ClusterObservation["nodes"]) =>
   nodes.filter(({ node }) => node.role === "controlplane");
 
 /** Plans the stage `kubernetes`. If a node has started etcd already, the stage only waits. */
-export function planEtcd({ cluster }: StageSource, { nodes }: ClusterObservation, start: EtcdStart): Stage {
+export function planEtcd({ cluster }: StageSource, { nodes }: ClusterObservation): Stage {
+  const start = findEtcdStart(nodes);
   const first = firstControlPlane(nodes.map(({ node }) => node));
   const stage = {
     digestText: first.name,

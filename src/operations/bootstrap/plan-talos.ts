@@ -46,7 +46,8 @@ export function haveBooted({ nodes }: Pick<ClusterObservation, "nodes">): Condit
 }
 
 /**
- * Explains why a node hasn't booted yet. The stage `booting` counts as booted, because it lasts until etcd runs.
+ * Explains why a node hasn't booted yet. The stage `booting` counts as booted, because before Talos 1.15,
+ * it lasts until etcd runs.
  * See Talos v1.13.9, internal/app/machined/pkg/runtime/v1alpha1/v1alpha1_sequencer_tasks.go.
  */
 function whyNotBooted({ reading }: ObservedNode): string | undefined {

@@ -3,7 +3,6 @@
 import { type OperationCommandOf, type StageName, stageNames } from "../../chatops/command.ts";
 import type { SecretStore } from "../../desired/secrets/secret-store.ts";
 import type { Redactor } from "../../diff/redaction/create-redactor.ts";
-import type { MachineProbe } from "../../health/bare-machine.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import { gateIdentity } from "../../health/gates/gate-identity.ts";
 import type { ClusterObservation, ObservedNode } from "../../health/observation.ts";
@@ -50,10 +49,7 @@ export async function prepareBootstrap(
       });
       return planTalos(source, observation, machines);
     },
-    kubernetes: async () => {
-      const start = await findEtcdStart(observation.nodes, access.machines, { signal });
-      return planEtcd(source, observation, start);
-    },
+    kubernetes: () => planEtcd(source, observation),
     kubeconfig: () => planKubeconfig(source, ports.kubeconfigFile),
     wait: () => planWait(source),
     ...appPlanners(source, spec.defaultBranch),
@@ -76,7 +72,7 @@ export async function prepareBootstrap(
     ...observation.nodes.flatMap((node) => gateIdentity(observation, node, intent)),
     ...(startsEtcd ? observation.nodes.flatMap(gateOlderMember) : []),
     ...gateFirstStage(stagesToRun[0]?.name, observation),
-    ...(await gateSkippedEtcd(stagesToRun, observation, access.machines, { signal })),
+    ...gateSkippedEtcd(stagesToRun, observation),
     ...stagesToRun.flatMap(({ stage }) => stage.findings ?? []),
     ...(warnsOfLeftovers ? await warnOfLeftovers(source, spec.defaultBranch) : []),
   ];
@@ -143,18 +139,16 @@ function gateFirstStage(name: StageName | undefined, { kubernetes }: ClusterObse
 }
 
 /** Refuses to wait for a Kubernetes API whose etcd hasn't started, if no selected stage starts it. */
-async function gateSkippedEtcd(
+function gateSkippedEtcd(
   stagesToRun: readonly SelectedStage[],
   { nodes, kubernetes }: ClusterObservation,
-  machines: MachineProbe,
-  abortable: Abortable,
-): Promise<readonly GateFinding[]> {
+): readonly GateFinding[] {
   // The stage `talos` needs no etcd, and the stage `kubernetes` starts it. All later stages need it.
   const next = stagesToRun.find(({ name }) => name !== "talos")?.name;
   if (next === undefined || next === "kubernetes" || kubernetes.kind === "read") return [];
 
   const configured = nodes.filter(({ reading }) => reading.kind !== "maintenance");
-  if ((await findEtcdStart(configured, machines, abortable)).kind !== "waiting") return [];
+  if (findEtcdStart(configured).kind !== "waiting") return [];
 
   const message = `The stage ${next} needs etcd, which no node has started`;
   return [{ code: "kubernetes_unreadable", severity: "error", message, evidence: [], hint: earlierStagesHint }];

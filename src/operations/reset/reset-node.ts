@@ -10,6 +10,7 @@
 
 import type { Node } from "../../desired/cluster/cluster.ts";
 import { etcdMembers } from "../../health/etcd-members.ts";
+import { isHealthy } from "../../health/etcd-state.ts";
 import { memberOf } from "../../health/member-of.ts";
 import type { NodeFacts } from "../../health/observation.ts";
 import { UserError } from "../../shared/errors.ts";
@@ -65,8 +66,8 @@ export function resetNode(
  * Talos only knows its member ID while etcd is healthy, and leaving etcd can fail without the ID.
  * See Talos v1.14.0-rc.1, internal/app/machined/pkg/controllers/etcd/member.go.
  */
-function isGraceful({ role }: Node, { graceful }: ResetRequest, { services }: NodeFacts): boolean {
-  return graceful && (role !== "controlplane" || services.some(({ id, healthy }) => id === "etcd" && healthy));
+function isGraceful({ role }: Node, { graceful }: ResetRequest, { etcdState }: NodeFacts): boolean {
+  return graceful && (role !== "controlplane" || isHealthy(etcdState));
 }
 
 function summarize({ role }: Node, { partitions, graceful, reboot }: ResetRequest, comesBack: boolean): string {

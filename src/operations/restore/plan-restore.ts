@@ -114,9 +114,7 @@ async function findSurvivors({ observation, access, revision }: RecoverySource) 
   const readableControlPlanes = observation.nodes.filter(
     ({ node, reading }) => node.role === "controlplane" && reading.kind === "read",
   );
-  const starts = await Promise.all(
-    readableControlPlanes.map((observed) => findEtcdStart([observed], access.machines, revision.context)),
-  );
+  const starts = readableControlPlanes.map((observed) => findEtcdStart([observed]));
   const unknownReasons = starts.flatMap((start) => (start.kind === "unknown" ? [start.why] : []));
   const message = "Cannot determine which nodes have etcd data";
   const unknownDataError: GateFinding = {
@@ -124,7 +122,7 @@ async function findSurvivors({ observation, access, revision }: RecoverySource) 
     severity: "error",
     message,
     evidence: unknownReasons,
-    hint: "Try again when they have booted.",
+    hint: "If they have just booted, try again. Otherwise fix the cause first, because it would also stop the restored etcd.",
   };
 
   const started = starts.flatMap((start) => (start.kind === "started" ? [start.node] : []));

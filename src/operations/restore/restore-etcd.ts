@@ -5,7 +5,8 @@
  * running the command again resumes the restore.
  */
 
-import { etcdOf, etcdService, etcdSources, hasLeader, quorumOf, whyUnhealthy } from "../../health/etcd-members.ts";
+import { etcdOf, etcdSources, hasLeader, quorumOf, whyUnhealthy } from "../../health/etcd-members.ts";
+import { etcdStateOf, isHealthy, isStopped } from "../../health/etcd-state.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import { hasRebooted } from "../../health/node-state.ts";
 import type { ClusterObservation, ObservedNode } from "../../health/observation.ts";
@@ -17,6 +18,7 @@ import { retry, retryOutage, waitWhile } from "../execution/poll.ts";
 import type { Detail } from "../execution/record-progress.ts";
 import type { VerifiedSnapshot } from "../ports/snapshot-store.ts";
 import { bootstrapEtcd, findEtcdStart, firstControlPlane } from "../steps/bootstrap-etcd.ts";
+import { quoteEtcd } from "../steps/quote-etcd.ts";
 import { openNodeContext, passGate, setupSeconds, stopIfAsked, waitUntilJoined } from "../steps/recovery-steps.ts";
 import { type Install, sendFirstConfig } from "../steps/send-first-config.ts";
 import { snapshotOnce } from "../steps/take-snapshot.ts";
@@ -66,7 +68,7 @@ export function gateRestore({ nodes, kubernetes }: ClusterObservation): readonly
 
 function seesQuorum(observed: ObservedNode): boolean {
   const etcd = etcdOf(observed);
-  return etcd === undefined ? etcdService(observed)?.healthy === true : hasLeader(etcd);
+  return etcd === undefined ? isHealthy(etcdStateOf(observed)) : hasLeader(etcd);
 }
 
 async function setUpMachines({ installs, observation }: RestorePlan, execution: Execution): Promise<void> {
@@ -134,14 +136,14 @@ function isSameBootAsPlanned({ node, observation }: WaitContext, bootTime: numbe
 const runAgainHint = "Check the node's console, then run `<command>`.";
 
 async function waitUntilBootedWithoutEtcdData(context: WaitContext, step: "install" | "reboot"): Promise<void> {
-  const { node, ports } = context;
+  const { node } = context;
   await waitFor(context, step, "waits for etcd", async (observed) => {
     const { reading } = observed;
     if (reading.kind === "maintenance") return "it is in maintenance mode";
     if (reading.kind !== "read") return "it is unreachable";
     if (isSameBootAsPlanned(context, reading.facts.bootTime)) return "it hasn't rebooted yet";
 
-    const start = await findEtcdStart([observed], ports.machines, context);
+    const start = findEtcdStart([observed]);
     if (start.kind === "unknown") return start.why;
     if (start.kind !== "started") return undefined;
     throw new UserError(`${node.name} has etcd data that isn't in the plan`, {
@@ -182,13 +184,18 @@ function recover(context: WaitContext, snapshot: VerifiedSnapshot, execution: Ex
 
 /**
  * Waits until etcd and Kubernetes are available. The restore can still fail after the bootstrap call returns.
- * See Talos v1.13.9, internal/app/machined/pkg/system/services/etcd.go.
+ * See Talos v1.15.0, internal/app/machined/pkg/controllers/etcd/membership.go.
  */
 function waitForApi(context: WaitContext): Promise<void> {
   return waitFor(context, "verify", "etcd and Kubernetes are available", async (observed) => {
-    if (etcdService(observed)?.state === "Failed") {
-      const hint = "Run `talosctl service etcd` to see why. Then restore again, with another snapshot if needed.";
-      throw new UserError(`etcd on ${context.node.name} could not restore the snapshot`, { code: "node_failed", hint });
+    const state = etcdStateOf(observed);
+    if (isStopped(state) && state.hasFailed) {
+      const command = state.hasService ? "service etcd" : "get etcdmembershipstatus";
+      throw new UserError(`etcd on ${context.node.name} could not restore the snapshot`, {
+        code: "node_failed",
+        hint: `Run \`talosctl -n ${context.node.address} ${command}\` to see why. Then restore again, with another snapshot if needed.`,
+        log: await quoteEtcd(observed, context),
+      });
     }
 
     const problem = whyUnhealthy(observed);
@@ -206,7 +213,8 @@ function waitFor(
   findProblem: (observed: ObservedNode) => Promise<string | undefined>,
 ): Promise<void> {
   const { node, ports } = context;
-  const check = async () => findProblem({ node, reading: await ports.probes.nodes.observe(node, context) });
+  const observe = async () => ({ node, reading: await ports.probes.nodes.observe(node, context) });
+  const check = async () => findProblem(await observe());
 
   return context.step(step, async (detail) => {
     const problem = await waitWhile(check, context, setupSeconds(context), detail);
@@ -214,6 +222,7 @@ function waitFor(
     throw new UserError(`${node.name} isn't ready after ${setupSeconds(context)} seconds: ${problem}`, {
       code: "node_timeout",
       hint: runAgainHint,
+      log: await quoteEtcd(await observe(), context),
     });
   });
 }

@@ -2,25 +2,25 @@
  * Bootstraps etcd exactly once, without a lock or a journal.
  *
  * Talos only checks that the node's own etcd data directory is empty. Until etcd has written data, a repeated call
- * restarts etcd, and a call to another node creates a second cluster.
- * See Talos v1.13.9, internal/app/machined/pkg/system/services/etcd.go.
+ * restarts etcd or replaces the first request, and a call to another node creates a second cluster.
+ * See Talos v1.14.9, internal/app/machined/pkg/system/services/etcd.go, and v1.15.0, internal/pkg/etcd/requests.go.
  */
 import type { Node } from "../../desired/cluster/cluster.ts";
-import type { MachineProbe } from "../../health/bare-machine.ts";
-import { etcdService, whyUnhealthy } from "../../health/etcd-members.ts";
+import { explainUnhealthy } from "../../health/etcd-members.ts";
+import { etcdStateOf } from "../../health/etcd-state.ts";
 import type { ObservedNode } from "../../health/observation.ts";
-import type { Abortable } from "../../health/probes.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { Execution } from "../execution/execution.ts";
 import { poll, waitWhile } from "../execution/poll.ts";
 import type { Detail } from "../execution/record-progress.ts";
+import { quoteEtcd } from "./quote-etcd.ts";
 
 /** Whether etcd has been bootstrapped. `waiting` means that the nodes are ready for a bootstrap. */
 export type EtcdStart =
   /** A node runs etcd, has its data, or has accepted a bootstrap. */
   | { readonly kind: "started"; readonly node: Node }
   | { readonly kind: "waiting" }
-  | { readonly kind: "unknown"; readonly why: string };
+  | { readonly kind: "unknown"; readonly why: string; readonly observed: ObservedNode };
 
 /**
  * Chooses the control plane node whose name sorts first.
@@ -44,17 +44,24 @@ export async function bootstrapEtcd(
 ): Promise<boolean> {
   const node = firstControlPlane(execution.nodes);
   let isSent = false;
+  let quoteProblem: () => Promise<string | undefined> = async () => undefined;
   // Returns a reason to try again, or undefined when etcd has been bootstrapped.
   const attempt = async () => {
     const start = await observeStartOrRefuse(execution);
     if (start.kind === "started") return undefined;
-    if (start.kind === "unknown") return start.why;
+    if (start.kind === "unknown") {
+      quoteProblem = () => quoteEtcd(start.observed, execution);
+      return start.why;
+    }
 
     detail(`bootstrapping etcd on ${node.name}`);
     try {
       await send(node);
     } catch (error) {
-      if (error instanceof UserError && error.code === "node_busy") return error.message;
+      if (error instanceof UserError && error.code === "node_busy") {
+        quoteProblem = async () => error.log;
+        return error.message;
+      }
       if (!(await wasReceived(error, execution))) throw error;
     }
     isSent = true;
@@ -65,7 +72,11 @@ export async function bootstrapEtcd(
   if (problem === undefined) return isSent;
 
   const hint = "All control plane nodes must be reachable and waiting for etcd. Fix the problem, then run `<command>`.";
-  throw new UserError(`etcd was not bootstrapped: ${problem}`, { code: "node_timeout", hint });
+  throw new UserError(`etcd was not bootstrapped: ${problem}`, {
+    code: "node_timeout",
+    hint,
+    log: await quoteProblem(),
+  });
 }
 
 /**
@@ -104,45 +115,27 @@ async function wasReceived(error: unknown, execution: Execution): Promise<boolea
 
 async function observeStart({ nodes, ports, signal }: Execution): Promise<EtcdStart> {
   const observe = async (node: Node) => ({ node, reading: await ports.probes.nodes.observe(node, { signal }) });
-  return findEtcdStart(await Promise.all(nodes.map(observe)), ports.machines, { signal });
+  return findEtcdStart(await Promise.all(nodes.map(observe)));
 }
 
 /** Finds out whether any node has started etcd. It returns `waiting` only if every control plane node says so. */
-export async function findEtcdStart(
-  nodes: readonly ObservedNode[],
-  machines: MachineProbe,
-  abortable: Abortable,
-): Promise<EtcdStart> {
+export function findEtcdStart(nodes: readonly ObservedNode[]): EtcdStart {
+  // A node that the settings call a worker may have the config of a control plane node.
   const candidates = nodes.filter(
-    (observed) => observed.node.role === "controlplane" || etcdService(observed) !== undefined,
+    (observed) => observed.node.role === "controlplane" || (etcdStateOf(observed)?.kind ?? "none") !== "none",
   );
-  const starts = await Promise.all(candidates.map((observed) => startOf(observed, machines, abortable)));
+  const starts = candidates.map(startOf);
 
   const find = (kind: EtcdStart["kind"]) => starts.find((start) => start.kind === kind);
   return find("started") ?? find("unknown") ?? { kind: "waiting" };
 }
 
-/**
- * Determines whether one node has started etcd, from the service state and the data directory.
- *
- * The state `Preparing` alone is ambiguous: a member also has it right after a reboot, and a bootstrapped node has it
- * while pulling the etcd image.
- * See Talos v1.13.9, internal/app/machined/pkg/system/service_runner.go.
- */
-async function startOf(observed: ObservedNode, machines: MachineProbe, abortable: Abortable): Promise<EtcdStart> {
+function startOf(observed: ObservedNode): EtcdStart {
   const { node, reading } = observed;
-  const state = etcdService(observed)?.state;
-  if (state === "Running") return { kind: "started", node };
-  if (reading.kind === "problem") return { kind: "unknown", why: `${node.name}: ${reading.problem.message}` };
+  const state = etcdStateOf(observed);
+  if (state?.kind === "running" || (state?.kind === "down" && state.hasData)) return { kind: "started", node };
+  if (state?.kind === "waiting") return { kind: "waiting" };
 
-  const unknown = { kind: "unknown", why: `${node.name}: ${whyUnhealthy(observed)}` } as const;
-  if (state === undefined) return unknown;
-
-  try {
-    if (await machines.hasEtcdData(node, abortable)) return { kind: "started", node };
-    return state === "Preparing" ? { kind: "waiting" } : unknown;
-  } catch (error) {
-    if (error instanceof UserError) return { kind: "unknown", why: error.message };
-    throw error;
-  }
+  const why = reading.kind === "problem" ? reading.problem.message : explainUnhealthy(observed);
+  return { kind: "unknown", why: `${node.name}: ${why}`, observed };
 }

@@ -1,4 +1,5 @@
-import { etcdOf, etcdService, hasLeader } from "../../health/etcd-members.ts";
+import { etcdOf, hasLeader } from "../../health/etcd-members.ts";
+import { isHealthy } from "../../health/etcd-state.ts";
 import type { EtcdFacts } from "../../health/observation.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { NodeContext, StepContext } from "../execution/node-task.ts";
@@ -35,7 +36,7 @@ async function requireEtcdStatus(context: NodeContext): Promise<EtcdFacts | unde
   const read = async () => {
     const reading = await ports.probes.nodes.observe(node, { signal });
     if (reading.kind !== "read") return undefined;
-    const isConclusive = reading.facts.etcd || !etcdService({ node, reading })?.healthy;
+    const isConclusive = reading.facts.etcd || !isHealthy(reading.facts.etcdState);
     return isConclusive ? reading.facts : undefined;
   };
   const readAgain = async () => {

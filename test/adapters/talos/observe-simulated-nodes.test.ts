@@ -5,6 +5,7 @@ import type { SimulatedCluster } from "../../../simulators/talos/start-simulated
 import { minimalConfig } from "../../../simulators/talos/state/minimal-config.ts";
 import type { NodeFacts } from "../../../src/health/observation.ts";
 import { connectNodes, limitsFor, nodeOf } from "../../support/connect-nodes.ts";
+import { ManualClock } from "../../support/manual-clock.ts";
 import { startCluster } from "../../support/start-cluster.ts";
 
 const signal = new AbortController().signal;
@@ -100,6 +101,7 @@ describe.each(versions)("a node of Talos %s", (version) => {
       fallbackPending: false,
       stagedConfig: false,
       virtualAddresses: [],
+      etcdState: { kind: "running", isHealthy: true },
       etcd: {
         memberId: first?.id,
         leaderId: first?.id,
@@ -190,6 +192,20 @@ describe("unusual node states", () => {
     expect(await factsOf(cluster, "talos-w01")).toMatchObject({ stagedConfig: true });
     machine.activate(machine.persistentConfig);
     expect(await factsOf(cluster, "talos-w01")).toMatchObject({ stagedConfig: false });
+  });
+
+  test.each(["v1.14.9", "v1.15.0"])("observe() follows overlapping tries on %s", async (version) => {
+    const clock = new ManualClock();
+    const cluster = await startCluster({ clock, nodes: [{ name: "talos-m01", role: "controlplane", version }] });
+    const { machine } = cluster.node("talos-m01");
+    for (const comment of ["# first", "# second"]) {
+      machine.tryConfig(Buffer.from(`${comment}\n${minimalConfig("controlplane")}`), 60_000);
+      expect(await factsOf(cluster, "talos-m01")).toMatchObject({ stagedConfig: true });
+    }
+
+    clock.advance(60_000);
+    expect(machine.activeConfig).toBe(machine.persistentConfig);
+    expect(await factsOf(cluster, "talos-m01")).toMatchObject({ stagedConfig: false });
   });
 
   test.each(versions)("observe() returns the virtual addresses that a node of %s holds", async (version) => {

@@ -216,8 +216,14 @@ describe("a request to stop", () => {
 
 it("restore fails if etcd rejects the snapshot", async () => {
   const { world, ports, operate } = withPorts(await clusterToRecover({ lost: ["m1", "m2", "m3"] }));
-  const services = [{ id: "etcd", state: "Failed", healthy: false }];
-  changeFacts(ports, (facts) => (world.log.includes("recover m1") ? { ...facts, services, etcd: undefined } : facts));
+  const etcdState = {
+    kind: "down",
+    hasData: true,
+    reason: "etcd service is Failed",
+    hasService: true,
+    hasFailed: true,
+  } as const;
+  changeFacts(ports, (facts) => (world.log.includes("recover m1") ? { ...facts, etcdState, etcd: undefined } : facts));
 
   expect((await operate(restore))?.progress.reason?.message).toBe("etcd on m1 could not restore the snapshot");
 });

@@ -36,6 +36,7 @@ import type { TestPodControl } from "../../../src/operations/ports/test-pod-cont
 import { transitionStatus } from "../../../src/operations/state/operation-status.ts";
 import { UserError } from "../../../src/shared/errors.ts";
 import { parseImageReference } from "../../../src/talos/images/image-reference.ts";
+import { hasFeature } from "../../../src/talos/releases.ts";
 import { tryParseSchematic } from "../../../src/talos/schematic/parse-schematic.ts";
 import { makeSnapshot } from "../snapshot.ts";
 import { jobControl } from "./job-ports.ts";
@@ -155,7 +156,6 @@ export function openPorts(world: World, process: Process): WorldPorts {
         read(() =>
           partitionsOf(configured(world, node).config).map((label) => ({ label, isDirectory: false, hasDevice: true })),
         ),
-      hasEtcdData: (node) => read(() => configured(world, node).etcdData !== undefined),
       folders: (node) => read(() => foldersOn(world, configured(world, node))),
     },
     kubernetes: {
@@ -256,6 +256,16 @@ function describeTimeWait(world: World, one: WorldNode): Partial<NodeFacts> {
   return { stage: "booting", ready: false, unmetConditions: [{ name: "time", reason: "" }] };
 }
 
+/** Talos 1.15 lists no etcd service while a node waits for etcd. */
+const listsEtcd = ({ memberId, etcdData, runs }: WorldNode) =>
+  memberId !== undefined && (etcdData !== undefined || !hasFeature(runs.version, "etcd-membership-status"));
+
+function etcdStateOf(one: WorldNode, isHealthy: boolean): NodeFacts["etcdState"] {
+  if (one.memberId === undefined) return { kind: "none" };
+  if (one.etcdData) return { kind: "running", isHealthy };
+  return { kind: "waiting", reason: "etcd is waiting to be bootstrapped or to join", hasService: listsEtcd(one) };
+}
+
 function factsOf(world: World, one: WorldNode): NodeFacts {
   const isRunning = one.phase === "running";
   const isMember = world.healthy.includes(one.memberId ?? "") && isRunning && world.hasQuorum;
@@ -300,8 +310,9 @@ function factsOf(world: World, one: WorldNode): NodeFacts {
         healthy: hasKubelet,
         failedStarts: world.failedStarts,
       },
-      ...(one.memberId ? [{ id: "etcd", state: one.etcdData ? "Running" : "Preparing", healthy: isMember }] : []),
+      ...(listsEtcd(one) ? [{ id: "etcd", state: one.etcdData ? "Running" : "Preparing", healthy: isMember }] : []),
     ],
+    etcdState: etcdStateOf(one, isMember),
     bootId: String(one.bootTime),
     install: one.install,
     fallbackPending: one.fallback === "loaded",

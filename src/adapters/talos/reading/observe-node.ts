@@ -4,7 +4,9 @@ import { createClient } from "@connectrpc/connect";
 import * as z from "zod/mini";
 import type { Node } from "../../../desired/cluster/cluster.ts";
 import type { MachineStage, NodeFacts, NodeReading, ServiceFacts } from "../../../health/observation.ts";
+import { NodeOutput } from "../../../shared/node-output.ts";
 import type { Role } from "../../../talos/role.ts";
+import type { ServiceInfo } from "../proto/machine/events_pb.ts";
 import { MachineService } from "../proto/machine/machine_pb.ts";
 import { countFailedStarts } from "./count-failed-starts.ts";
 import { bootTimeCall, describeImage, extensionsCall, hostnameCall, securityCall, versionCall } from "./node-calls.ts";
@@ -20,7 +22,9 @@ import {
   resourceCall,
 } from "./query-node.ts";
 import { readEtcd } from "./read-etcd.ts";
+import { type EtcdService, readEtcdState } from "./read-etcd-state.ts";
 import { metaCall, unknownInstall } from "./read-meta.ts";
+import { readStagedConfig } from "./read-staged-config.ts";
 import { readStaticPods } from "./read-static-pods.ts";
 
 export interface ObserveOptions extends Omit<QueryOptions, "neededRole"> {
@@ -50,10 +54,15 @@ export async function readMachineStatus(node: Node, options: Omit<QueryOptions, 
 async function readFacts(node: Node, callApi: CallTalosApi, mayReadConfig: boolean): Promise<NodeFacts> {
   const isControlPlane = node.role === "controlplane";
   const services = callApi(servicesCall);
+  const system = callApi(versionCall);
+  const role = ifPresent(callApi(roleCall));
+  const etcdState = Promise.all([system, role, services]).then(([{ version }, liveRole, { etcd: service }]) =>
+    readEtcdState(callApi, { version, isControlPlane: (liveRole ?? node.role) === "controlplane", service }),
+  );
   const calls = {
-    system: callApi(versionCall),
+    system,
     hostname: callApi(hostnameCall),
-    role: ifPresent(callApi(roleCall)),
+    role,
     bootTime: callApi(bootTimeCall),
     services,
     status: ifPresent(callApi(statusCall)),
@@ -62,9 +71,10 @@ async function readFacts(node: Node, callApi: CallTalosApi, mayReadConfig: boole
     security: ifPresent(callApi(securityCall)),
     meta: ifPresent(callApi(metaCall)),
     entry: readEntry(callApi),
-    configs: mayReadConfig ? ifPresent(callApi(configsCall)) : undefined,
+    configs: mayReadConfig ? readStagedConfig(callApi, system) : undefined,
     virtualAddresses: isControlPlane ? ifPresent(callApi(virtualAddressesCall)) : undefined,
-    etcd: isControlPlane ? services.then((list) => readEtcd(callApi, list)) : undefined,
+    etcdState,
+    etcd: isControlPlane ? etcdState.then((state) => readEtcd(callApi, state)) : undefined,
     staticPods: isControlPlane ? readStaticPods(callApi) : undefined,
     kubePrism: isControlPlane ? ifPresent(callApi(kubePrismCall)) : undefined,
     sideroLink: readSideroLink(callApi),
@@ -85,7 +95,7 @@ async function readFacts(node: Node, callApi: CallTalosApi, mayReadConfig: boole
     ...describeImage((await calls.extensions) ?? []),
     ...((await calls.status) ?? unknownStatus),
     bootTime: await calls.bootTime,
-    services: await calls.services,
+    services: (await calls.services).all,
     staticPods: await calls.staticPods,
     reachesApi: (await calls.kubePrism)?.healthy,
     fallbackPending: meta?.hasFallback ?? false,
@@ -95,6 +105,7 @@ async function readFacts(node: Node, callApi: CallTalosApi, mayReadConfig: boole
     ...((await calls.configs) ?? { stagedConfig: false }),
     virtualAddresses: (await calls.virtualAddresses) ?? [],
     sideroLink: await calls.sideroLink,
+    etcdState: await calls.etcdState,
     etcd: await calls.etcd,
   };
   return { ...facts, install: meta?.install === "damaged" ? unknownInstall(facts) : meta?.install };
@@ -121,23 +132,29 @@ const roleCall: ApiCall<Role | undefined> = {
   },
 };
 
-const servicesCall: ApiCall<readonly ServiceFacts[]> = {
+const servicesCall: ApiCall<{ readonly all: readonly ServiceFacts[]; readonly etcd?: EtcdService }> = {
   action: "read the services",
   run: async (transport, options) => {
     const { messages } = await createClient(MachineService, transport).serviceList({}, options);
-    return (messages[0]?.services ?? []).map(({ id, state, health, events }) => {
-      // Some services have no health check. etcd has one, so "unknown" means that it hasn't passed yet.
-      const isUnknown = health === undefined || health.unknown;
-      const passesHealthCheck = isUnknown ? id !== "etcd" : health.healthy;
-      return {
-        id,
-        state,
-        healthy: state === "Running" && passesHealthCheck,
-        failedStarts: countFailedStarts(events?.events ?? []),
-      };
-    });
+    const services = messages[0]?.services ?? [];
+    const etcd = services.find(({ id }) => id === "etcd");
+    const message = etcd?.events?.events.at(-1)?.msg;
+    const lastEvent = message ? new NodeOutput(message) : undefined;
+    return { all: services.map(describeService), etcd: etcd && { ...describeService(etcd), lastEvent } };
   },
 };
+
+function describeService({ id, state, health, events }: ServiceInfo): ServiceFacts {
+  // Some services have no health check. etcd has one, so "unknown" means that it hasn't passed yet.
+  const isUnknown = health === undefined || health.unknown;
+  const passesHealthCheck = isUnknown ? id !== "etcd" : health.healthy;
+  return {
+    id,
+    state,
+    healthy: state === "Running" && passesHealthCheck,
+    failedStarts: countFailedStarts(events?.events ?? []),
+  };
+}
 
 type Status = Pick<NodeFacts, "stage" | "ready" | "unmetConditions" | "bootId">;
 
@@ -211,28 +228,6 @@ async function readSideroLink(callApi: CallTalosApi): Promise<NodeFacts["sideroL
   if (status === undefined) return undefined;
   return status.connected ? "connected" : "disconnected";
 }
-
-/** Detects a config that is staged or in try mode, and returns an ID for the last time that a config was saved. */
-const configsCall: ApiCall<Pick<NodeFacts, "stagedConfig" | "lastSave">> = {
-  action: "read the machine config",
-  run: async (transport, options) => {
-    const kind = { namespace: "config", type: "MachineConfigs.config.talos.dev" };
-    const resources = await listResources(transport, kind, options);
-    const active = resources.find(({ metadata }) => metadata?.id === "v1alpha1");
-    const persistent = resources.find(({ metadata }) => metadata?.id === "persistent");
-    const running = active?.spec?.protoSpec;
-    const saved = persistent?.spec?.protoSpec;
-
-    // `persistent` is missing until a config is saved in this boot. Until then, only try mode and its rollback
-    // increment the active config's version from 1, so an even version means that try mode is active.
-    // See Talos v1.13.9, internal/app/machined/pkg/controllers/config/acquire.go.
-    if (saved === undefined) return { stagedConfig: Number(active?.metadata?.version) % 2 === 0 };
-
-    // Resource versions restart with each boot, so add the creation time.
-    const lastSave = `${persistent?.metadata?.version} ${persistent?.metadata?.created?.seconds}`;
-    return { stagedConfig: running !== undefined && Buffer.compare(running, saved) !== 0, lastSave };
-  },
-};
 
 const addressSchema = z.object({ address: z.string() });
 

@@ -1,6 +1,7 @@
 /** Reads etcd's status, members and alarms from one control plane node. */
 import { createClient } from "@connectrpc/connect";
-import type { EtcdAlarm, EtcdFacts, EtcdMember, ServiceFacts } from "../../../health/observation.ts";
+import type { EtcdState } from "../../../health/etcd-state.ts";
+import type { EtcdAlarm, EtcdFacts, EtcdMember } from "../../../health/observation.ts";
 import { NodeCallError } from "../connection/call-node.ts";
 import { EtcdMemberAlarm_AlarmType as AlarmType, type EtcdMemberStatus } from "../proto/machine/etcd_pb.ts";
 import { MachineService } from "../proto/machine/machine_pb.ts";
@@ -15,14 +16,10 @@ const unhealthyLimits = { limitMs: 2000, once: true };
  * Returns undefined if etcd gives no status, and throws if the node itself is unreachable.
  * A Talos call hangs while etcd can't serve it, so the lists are skipped for a learner or a member without a leader.
  */
-export async function readEtcd(
-  callApi: CallTalosApi,
-  services: readonly ServiceFacts[],
-): Promise<EtcdFacts | undefined> {
-  const service = services.find(({ id }) => id === "etcd");
-  if (service?.state !== "Running") return undefined;
+export async function readEtcd(callApi: CallTalosApi, state: EtcdState): Promise<EtcdFacts | undefined> {
+  if (state.kind !== "running") return undefined;
 
-  const limits = service.healthy ? {} : unhealthyLimits;
+  const limits = state.isHealthy ? {} : unhealthyLimits;
   const status = await ignoreEtcdFailure(callApi({ ...statusCall, ...limits }));
   if (status === undefined) return undefined;
   const hasLeader = status.leader !== 0n;
@@ -45,7 +42,7 @@ async function ignoreEtcdFailure<Value>(call: Promise<Value>): Promise<Value | u
 }
 
 /** Tells whether the failure concerns the whole node, not only etcd. */
-const isNodeFailure = ({ problem }: NodeCallError): boolean =>
+export const isNodeFailure = ({ problem }: NodeCallError): boolean =>
   problem.kind === "unreachable" || problem.kind === "rebooting" || problem.kind === "maintenance";
 
 const statusCall: ApiCall<EtcdMemberStatus> = {

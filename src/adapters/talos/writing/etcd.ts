@@ -7,7 +7,6 @@ import type { NodeControl } from "../../../operations/ports/node-control.ts";
 import { failedCall, UserError } from "../../../shared/errors.ts";
 import { streamData } from "../connection/stream-data.ts";
 import { MachineService } from "../proto/machine/machine_pb.ts";
-import { hasAcceptedBootstrap } from "../reading/read-bootstrap.ts";
 import type { ControlCall, Execute } from "./execute.ts";
 
 type Etcd = Pick<
@@ -41,29 +40,15 @@ const bootstrapCall = (recoverEtcd: boolean): ControlCall<void> => ({
       message: "hasn't synchronized its clock yet",
       hint: "Check that it can reach its time servers.",
     },
-    { code: Code.FailedPrecondition, text: /not available yet/, errorCode: "node_busy", message: "is still booting" },
+    // Talos gives this status before it changes anything, such as while it boots or prepares etcd.
+    // See Talos v1.15.0, internal/app/machined/internal/server/v1alpha1/v1alpha1_server.go (`Bootstrap`).
+    { code: Code.FailedPrecondition, errorCode: "node_busy", message: "isn't ready for it yet" },
     { code: Code.AlreadyExists, errorCode: "operation_refused", message: "already has etcd data" },
   ],
   run: async (transport, options) => {
     await createClient(MachineService, transport).bootstrap({ recoverEtcd }, options);
   },
 });
-
-/** Checks whether the node has etcd data on disk, or has already accepted a bootstrap request. */
-export const etcdDataCall: ControlCall<boolean> = {
-  action: "check for etcd data",
-  roles: ["os:reader", "os:operator"],
-  run: async (transport, options) => {
-    const client = createClient(MachineService, transport);
-    const files = [];
-    for await (const file of client.list({ root: "/var/lib/etcd" }, options)) files.push(file);
-    // Even an empty folder lists itself, as ".". A failed listing must not look like "no data".
-    if (files.length === 0 || files.some(({ error }) => error !== "")) throw new TypeError("an incomplete list");
-
-    const hasFiles = files.some(({ relativeName }) => relativeName !== ".");
-    return hasFiles || hasAcceptedBootstrap(transport, options);
-  },
-};
 
 const uploadCall = (read: () => AsyncIterable<Uint8Array>): ControlCall<void> => ({
   action: "upload the etcd snapshot",

@@ -33,7 +33,12 @@ function read({ state = "Running", status, alarms = [], fails, kind = "timeout" 
   const failure = new NodeCallError(aboutNode({ kind, message: "" }));
   const callApi: CallTalosApi = ({ action, run }) =>
     fails && action.endsWith(fails) ? Promise.reject(failure) : run(transport, { timeoutMs: 0 }, undefined as never);
-  return readEtcd(callApi, [{ id: "etcd", state, healthy: true }]);
+  return readEtcd(
+    callApi,
+    state === "Running"
+      ? { kind: "running", isHealthy: true }
+      : { kind: "waiting", reason: "etcd waits", hasService: true },
+  );
 }
 
 async function countsForQuorum(member: Member): Promise<boolean> {
