@@ -5,6 +5,7 @@ import { join, resolve } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { startExampleCluster } from "../../playground/example-cluster.ts";
 import type { InvariantRule } from "../../simulators/invariants/cluster-invariants.ts";
+import { startImageFactory } from "../../simulators/services/start-image-factory.ts";
 import { editFile } from "../support/example-repository.ts";
 import { readFolder } from "../support/render-repository.ts";
 import { runCli, startCli } from "../support/run-cli.ts";
@@ -21,6 +22,9 @@ interface Options {
 }
 
 async function start(version: string, { empty, hasOneMember, violations }: Options = {}) {
+  const factory = await startImageFactory({ versions: [version], schematics: "any" });
+  onTestFinished(() => factory.close());
+
   const settings = ".github/talos-chatops.yaml";
   const patch = version.startsWith("v1.14")
     ? `cluster: { etcd: { advertisedSubnets: [${subnet}] } }`
@@ -31,6 +35,7 @@ async function start(version: string, { empty, hasOneMember, violations }: Optio
   main:
     operations: { stabilization: 0s }
     acceptDowntime: true
+    factory: ${factory.url}
     config: { topf: talos/topf.yaml }
     snapshots: { directory: snapshots }
 `,
@@ -39,7 +44,7 @@ async function start(version: string, { empty, hasOneMember, violations }: Optio
   const unused = hasOneMember
     ? /^ {2}- host: (worker-1|cp-[23])\n( {4}.*\n)+/gm
     : /^ {2}- host: worker-1\n( {4}.*\n)+/gm;
-  await editFile(join(root, "talos/topf.yaml"), (text) => text.replace("v1.14.1", version).replace(unused, ""));
+  await editFile(join(root, "talos/topf.yaml"), (text) => text.replace("v1.14.1", `${version}\nfactory: ${new URL(factory.url).host}`).replace(unused, ""));
 
   const [secrets, { signal }] = [resolve("examples/secrets"), new AbortController()];
   const { simulated: cluster } = await startExampleCluster({ root, secrets, speed: 200, empty, signal });
@@ -124,7 +129,7 @@ describe.each(["v1.14.9", "v1.15.0"])("on Talos %s", (version) => {
     await run("reset cp-2 --partitions EPHEMERAL --yes --confirm cp-2");
     expect(voters()).toEqual(members);
 
-    await run("reset cp-3 --partitions STATE,EPHEMERAL --reboot --yes --confirm cp-3");
+    await run("reset cp-3 --yes --confirm cp-3");
     expect(voters()).toEqual(["cp-1", "cp-2"]);
     await run("join cp-3 --yes --confirm cp-3");
 
@@ -134,11 +139,11 @@ describe.each(["v1.14.9", "v1.15.0"])("on Talos %s", (version) => {
   });
 
   test("sync repairs the only member, whose etcd can't start", async () => {
-    const { cluster, run, breakSubnet } = await start(version, { hasOneMember: true, violations: ["quorum-lost"] });
+    const { cluster, run, breakSubnet } = await start(version, { hasOneMember: true });
     await breakSubnet("cp-1");
     expect(await run("etcd status", 2)).toContain(version === "v1.14.9" ? "etcd spec" : "advertisedSubnets");
 
-    await run("sync --yes --allow etcd");
+    await run("sync --yes --allow control-plane");
     expect(cluster.etcd.hasQuorum).toBe(true);
   });
 

@@ -82,6 +82,7 @@ describe.each(["v1.14.9", "v1.15.0"])("observe() on Talos %s", (version) => {
   test("reports that a node doesn't wait after it has left etcd", async () => {
     const { machine, restart, observe } = await start(version);
     await restart({ wipes: true });
+    machine.etcd = machine.etcd.createAnother([]);
     leaveEtcd(machine);
     expect(await observe()).toMatchObject({ kind: "down", start: "unknown" });
   });
