@@ -3,9 +3,10 @@ import { once } from "node:events";
 import { appendFile, writeFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { startExampleCluster } from "../../playground/example-cluster.ts";
+import { describeExample } from "../../playground/example-cluster.ts";
 import type { InvariantRule } from "../../simulators/invariants/cluster-invariants.ts";
 import { startImageFactory } from "../../simulators/services/start-image-factory.ts";
+import { startSimulatedCluster } from "../../simulators/talos/start-simulated-cluster.ts";
 import { editFile } from "../support/example-repository.ts";
 import { readFolder } from "../support/render-repository.ts";
 import { runCli, startCli } from "../support/run-cli.ts";
@@ -13,7 +14,7 @@ import { temporaryFolder } from "../support/temporary-folder.ts";
 import { watchCluster } from "../support/watch-cluster.ts";
 
 const members = ["cp-1", "cp-2", "cp-3"];
-const subnet = "192.168.7.0/24";
+const subnet = "127.0.0.0/8";
 
 interface Options {
   readonly empty?: boolean;
@@ -39,6 +40,7 @@ async function start(version: string, { empty, hasOneMember, violations }: Optio
     config: { topf: talos/topf.yaml }
     snapshots: { directory: snapshots }
 `,
+    "talos/all/20-network.yaml.tpl": "machine: {}",
     "talos/control-plane/30-etcd.yaml": patch,
   });
   const unused = hasOneMember
@@ -47,8 +49,14 @@ async function start(version: string, { empty, hasOneMember, violations }: Optio
   await editFile(join(root, "talos/topf.yaml"), (text) => text.replace("v1.14.1", `${version}\nfactory: ${new URL(factory.url).host}`).replace(unused, ""));
 
   const [secrets, { signal }] = [resolve("examples/secrets"), new AbortController()];
-  const { simulated: cluster } = await startExampleCluster({ root, secrets, speed: 200, empty, signal });
+  const example = await describeExample({ root, secrets, empty, signal });
+  // Without the API, the CLI tries each node's own address, so the nodes keep their loopback addresses.
+  const nodes = example.nodes.map(({ address: _, ...node }) => node);
+  const cluster = await startSimulatedCluster({ nodes, speed: 200, kubernetes: { balancesLoad: true } });
   onTestFinished(watchCluster(cluster, { violations }));
+  await editFile(join(root, "talos/topf.yaml"), (text) =>
+    text.replace(/host: (\S+)\n {4}ip: .*/g, (_, name) => `host: ${name}\n    ip: ${cluster.node(name).address}`),
+  );
   await appendFile(join(root, settings), `    maintenanceAddresses: ${JSON.stringify(cluster.maintenanceAddresses)}\n`);
   const TALOSCONFIG = join(root, "talosconfig");
   await writeFile(TALOSCONFIG, cluster.talosconfig);
@@ -76,7 +84,7 @@ async function start(version: string, { empty, hasOneMember, violations }: Optio
     async breakSubnet(name: string) {
       const node = cluster.node(name);
       const config = Buffer.from(node.config ?? []).toString();
-      node.setConfig(config.replace(/(?<=advertisedSubnets:[^\d]+)192\.168\.7/, "10.99.0"));
+      node.setConfig(config.replace(subnet, "10.99.0.0/16"));
       await node.reboot();
       await node.until(({ kubeletRunning }) => kubeletRunning);
     },
