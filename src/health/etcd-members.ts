@@ -1,6 +1,6 @@
 /** Combines what the control plane nodes report about etcd into one list of members. */
 import type { Node } from "../desired/cluster/cluster.ts";
-import { type EtcdState, etcdStateOf, isStopped } from "./etcd-state.ts";
+import { type EtcdState, explainStopped, isStopped } from "./etcd-state.ts";
 import type { EtcdFacts, EtcdMember, ObservedNode } from "./observation.ts";
 
 export interface EtcdMemberView {
@@ -81,6 +81,11 @@ function listMembers(sources: readonly EtcdSource[]): readonly EtcdMember[] {
   }));
 }
 
+/** Returns the state of the node's etcd, or undefined if the node couldn't be read. */
+export function etcdStateOf({ reading }: ObservedNode): EtcdState | undefined {
+  return reading.kind === "read" ? reading.facts.etcdState : undefined;
+}
+
 /** Returns the status of the node's etcd member, or undefined if there is no responding member. */
 export function etcdOf({ reading }: ObservedNode): EtcdFacts | undefined {
   return reading.kind === "read" ? reading.facts.etcd : undefined;
@@ -131,8 +136,7 @@ export function whyUnhealthy(observed: ObservedNode): string | undefined {
 
 /** Like `whyUnhealthy`, but with the details that Talos gives, which may differ from one reading to the next. */
 export function explainUnhealthy(observed: ObservedNode): string | undefined {
-  const state = etcdStateOf(observed);
-  return isStopped(state) && state.detail ? `${state.reason} (${state.detail})` : whyUnhealthy(observed);
+  return explainStopped(etcdStateOf(observed)) ?? whyUnhealthy(observed);
 }
 
 /** Checks whether the member knows a leader. Without one, etcd reports the id 0. */
@@ -147,8 +151,8 @@ export function isLeader(observed: ObservedNode): boolean {
 }
 
 /** Formats a member as `name (id): problem`. */
-export function describeMember({ id, hostname, node, problem }: EtcdMemberView): string {
-  return `${node?.name ?? (hostname || "not started")} (${id}): ${problem ?? "healthy"}`;
+export function describeMember({ id, hostname, node, problem, state }: EtcdMemberView): string {
+  return `${node?.name ?? (hostname || "not started")} (${id}): ${explainStopped(state) ?? problem ?? "healthy"}`;
 }
 
 /** Counts the voting members, the healthy ones among them, and the quorum. Learners don't vote. */

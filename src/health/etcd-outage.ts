@@ -1,7 +1,7 @@
 /** Diagnoses the states in which the control plane nodes don't form a single etcd cluster with a leader. */
 import type { Problem } from "../shared/errors.ts";
-import { type EtcdSource, etcdSources, explainUnhealthy, hasLeader, quorumOf } from "./etcd-members.ts";
-import { etcdStateOf, isFailing, isStopped } from "./etcd-state.ts";
+import { type EtcdSource, etcdSources, etcdStateOf, explainUnhealthy, hasLeader, quorumOf } from "./etcd-members.ts";
+import { isFailing, isStopped } from "./etcd-state.ts";
 import type { GateCode, GateFinding } from "./gate.ts";
 import type { ObservedNode } from "./observation.ts";
 import type { Abortable } from "./probes.ts";

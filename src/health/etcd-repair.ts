@@ -1,5 +1,5 @@
-import { countVotes, type EtcdMemberView, etcdMembers } from "./etcd-members.ts";
-import { etcdLogId, etcdStateOf, isFailing } from "./etcd-state.ts";
+import { countVotes, type EtcdMemberView, etcdMembers, etcdStateOf } from "./etcd-members.ts";
+import { etcdLogId, isFailing } from "./etcd-state.ts";
 import type { ObservedNode } from "./observation.ts";
 
 /**

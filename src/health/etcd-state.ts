@@ -1,6 +1,5 @@
 /** What etcd does on one node. The adapter decides this when it observes the node, and all other code reads it. */
 import type { NodeOutput } from "../shared/node-output.ts";
-import type { ObservedNode } from "./observation.ts";
 
 export type EtcdState =
   /** The node isn't a control plane node. */
@@ -33,11 +32,6 @@ export interface EtcdDiagnosis {
   readonly detail?: string;
 }
 
-/** Returns the state of the node's etcd, or undefined if the node couldn't be read. */
-export function etcdStateOf({ reading }: ObservedNode): EtcdState | undefined {
-  return reading.kind === "read" ? reading.facts.etcdState : undefined;
-}
-
 /** Checks that a control plane node's etcd isn't running. */
 export function isStopped(state: EtcdState | undefined): state is StoppedEtcd {
   return state !== undefined && state.kind !== "none" && state.kind !== "running";
@@ -51,6 +45,12 @@ export function isHealthy(state: EtcdState | undefined): boolean {
 /** Checks that a control plane node's etcd is stopped, or fails Talos' health check. False for an unread node. */
 export function isFailing(state: EtcdState | undefined): boolean {
   return isStopped(state) || (state?.kind === "running" && !state.isHealthy);
+}
+
+/** Describes a stopped etcd with its details. Returns undefined for any other state. */
+export function explainStopped(state: EtcdState | undefined): string | undefined {
+  if (!isStopped(state)) return undefined;
+  return state.detail ? `${state.reason} (${state.detail})` : state.reason;
 }
 
 /** Returns the ID of the Talos log that explains the state. Without an etcd service, the controllers have the answer. */

@@ -9,7 +9,6 @@ import type { NodeProblem } from "../diff/live-nodes.ts";
 import { shortList } from "../shared/plain-text.ts";
 import { describeDaemon, findFailedDaemons, isNetworkAgent } from "./daemon-pods.ts";
 import { whyUnhealthy } from "./etcd-members.ts";
-import { isStopped } from "./etcd-state.ts";
 import { errorsOf, type GateCode, type GateFinding } from "./gate.ts";
 import { findKubernetesNode, podsOn, workloadOf } from "./kubernetes-objects.ts";
 import { apiServerClosed, kubernetesUnreachableSymptom, type Symptom } from "./node-symptoms.ts";
@@ -151,14 +150,13 @@ function isUnhealthy({ healthy, state }: NodeFacts["services"][number]): boolean
   return !healthy && state !== "Finished" && state !== "Skipped";
 }
 
-function etcdConditions(observed: ObservedNode, { etcd, etcdState }: NodeFacts): readonly Condition[] {
+function etcdConditions(observed: ObservedNode, { etcd }: NodeFacts): readonly Condition[] {
   const isListed = etcd?.members?.some(({ id }) => id === etcd.memberId);
   const problem = whyUnhealthy(observed) ?? (isListed ? undefined : "not a member");
   if (problem === undefined) return [];
 
   const text = problem.startsWith("etcd") ? problem : `its etcd member isn't healthy (${problem})`;
-  const evidence = isStopped(etcdState) && etcdState.detail ? [`${text} (${etcdState.detail})`] : undefined;
-  return [unmet("EtcdMemberHealthy", text, { kind: "service", name: "etcd", evidence })];
+  return [unmet("EtcdMemberHealthy", text, { kind: "service", name: "etcd" })];
 }
 
 function failingPod(name: string, problem: string, restarts?: number): Condition {

@@ -5,8 +5,8 @@
 import type { Node } from "../desired/cluster/cluster.ts";
 import { presentIn } from "./absent-workers.ts";
 import { isApiDown } from "./api-outage.ts";
-import { etcdSources } from "./etcd-members.ts";
-import { etcdStateOf, isFailing } from "./etcd-state.ts";
+import { etcdSources, etcdStateOf } from "./etcd-members.ts";
+import { isFailing } from "./etcd-state.ts";
 import { asWarning, errorsOf, type GateCode, type GateFinding } from "./gate.ts";
 import { gateEtcdLoss } from "./gates/gate-etcd-loss.ts";
 import { gateNodeHealth } from "./gates/gate-node-health.ts";

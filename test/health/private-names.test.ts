@@ -130,6 +130,17 @@ describe("names from a secret store", () => {
     expect(text).toContain("details withheld");
   });
 
+  it("are hidden in Talos' reason why etcd is down", async () => {
+    const { cluster, run } = await startCluster();
+    const { machine } = cluster.node("k8s-3");
+    machine.setService("etcd", "Failed", undefined, "failed to pull image: lookup zeus.plum.example: no such host");
+    machine.etcdProcess.failed = true;
+
+    const text = (await run("etcd status --json")) + (await run("status --json"));
+    expect(text).not.toMatch(anySecret);
+    expect(text).toContain("failed to pull image");
+  });
+
   it("are hidden in the plans that install a machine", async () => {
     const { cluster, edit, run } = await startCluster();
     const node = cluster.node("k8s-1");

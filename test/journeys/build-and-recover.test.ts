@@ -103,7 +103,7 @@ async function buildWithKills(cluster: SimulatedCluster, cli: Cli): Promise<void
 
   // While the node pulls etcd's image, it looks as if it still waited for a bootstrap.
   first.beforeCall("Bootstrap", 1, () => first.setFault({ kind: "pull-fails" }));
-  for (const _ of ["sends the call", "only waits"]) await killIn("kubernetes", `${names.join(", ")}: .*Preparing`);
+  for (const _ of ["sends the call", "only waits"]) await killIn("kubernetes", "talos-m01: .*Preparing");
   first.repair("pull-fails");
 
   const repairNodes = kubernetes.addFault({ kind: "reset", resources: ["nodes"] });

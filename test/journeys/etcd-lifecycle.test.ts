@@ -40,13 +40,16 @@ async function start(version: string, { empty, hasOneMember, violations }: Optio
     config: { topf: talos/topf.yaml }
     snapshots: { directory: snapshots }
 `,
-    "talos/all/20-network.yaml.tpl": '{ apiVersion: v1alpha1, kind: HostnameConfig, auto: "off", hostname: {{ .Node.Host }} }',
+    "talos/all/20-network.yaml.tpl":
+      '{ apiVersion: v1alpha1, kind: HostnameConfig, auto: "off", hostname: {{ .Node.Host }} }',
     "talos/control-plane/30-etcd.yaml": patch,
   });
   const unused = hasOneMember
     ? /^ {2}- host: (worker-1|cp-[23])\n( {4}.*\n)+/gm
     : /^ {2}- host: worker-1\n( {4}.*\n)+/gm;
-  await editFile(join(root, "talos/topf.yaml"), (text) => text.replace("v1.14.1", `${version}\nfactory: ${new URL(factory.url).host}`).replace(unused, ""));
+  await editFile(join(root, "talos/topf.yaml"), (text) =>
+    text.replace("v1.14.1", `${version}\nfactory: ${new URL(factory.url).host}`).replace(unused, ""),
+  );
 
   const [secrets, { signal }] = [resolve("examples/secrets"), new AbortController()];
   const example = await describeExample({ root, secrets, empty, signal });

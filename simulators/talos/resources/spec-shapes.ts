@@ -1,5 +1,4 @@
 /** The simulated specs: YAML keys, protobuf fields (api/resource/definitions) and table columns. */
-import { etcdPhases } from "../state/etcd-phase.ts";
 import type { SpecShape } from "./encode-spec.ts";
 
 export interface FilledType {
@@ -11,6 +10,8 @@ export interface FilledType {
   /** Header → JSONPath, as a client prints them. */
   readonly columns?: Readonly<Record<string, string>>;
 }
+
+export const etcdPhases = { preparing: 0, joining: 1, learner: 2, member: 3, leaving: 4, left: 5 } as const;
 
 export const machineStages = {
   unknown: 0,

@@ -1,8 +1,7 @@
 /** A machine's etcd membership. See Talos v1.15.0, internal/app/machined/pkg/controllers/etcd/membership.go. */
+import type { etcdPhases } from "../resources/spec-shapes.ts";
 import { hasEtcdAddress } from "./etcd-settings.ts";
 import type { Machine } from "./machine.ts";
-
-export const etcdPhases = { preparing: 0, joining: 1, learner: 2, member: 3, leaving: 4, left: 5 } as const;
 
 /** Returns the phase in the machine's EtcdMembershipStatus, or undefined while it has no such resource. */
 export function etcdPhaseOf(machine: Machine): keyof typeof etcdPhases | undefined {

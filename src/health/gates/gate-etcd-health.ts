@@ -5,12 +5,13 @@ import {
   type EtcdSource,
   etcdMembers,
   etcdSources,
+  etcdStateOf,
   newestRaftIndex,
 } from "../etcd-members.ts";
 import { findEtcdOutage } from "../etcd-outage.ts";
 import { damagedMemberHint } from "../etcd-repair.ts";
 import { defragmentHint } from "../etcd-space.ts";
-import { etcdLogId, etcdStateOf } from "../etcd-state.ts";
+import { etcdLogId } from "../etcd-state.ts";
 import type { GateFinding } from "../gate.ts";
 import type { ObservedNode } from "../observation.ts";
 

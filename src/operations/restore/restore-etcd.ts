@@ -5,8 +5,8 @@
  * running the command again resumes the restore.
  */
 
-import { etcdOf, etcdSources, hasLeader, quorumOf, whyUnhealthy } from "../../health/etcd-members.ts";
-import { etcdStateOf, isHealthy, isStopped } from "../../health/etcd-state.ts";
+import { etcdOf, etcdSources, etcdStateOf, hasLeader, quorumOf, whyUnhealthy } from "../../health/etcd-members.ts";
+import { isHealthy, isStopped } from "../../health/etcd-state.ts";
 import type { GateFinding } from "../../health/gate.ts";
 import { hasRebooted } from "../../health/node-state.ts";
 import type { ClusterObservation, ObservedNode } from "../../health/observation.ts";

@@ -6,8 +6,7 @@
  * See Talos v1.14.9, internal/app/machined/pkg/system/services/etcd.go, and v1.15.0, internal/pkg/etcd/requests.go.
  */
 import type { Node } from "../../desired/cluster/cluster.ts";
-import { explainUnhealthy } from "../../health/etcd-members.ts";
-import { etcdStateOf } from "../../health/etcd-state.ts";
+import { etcdStateOf, explainUnhealthy } from "../../health/etcd-members.ts";
 import type { ObservedNode } from "../../health/observation.ts";
 import { UserError } from "../../shared/errors.ts";
 import type { Execution } from "../execution/execution.ts";

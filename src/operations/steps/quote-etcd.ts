@@ -1,4 +1,5 @@
-import { etcdStateOf, isStopped } from "../../health/etcd-state.ts";
+import { etcdStateOf } from "../../health/etcd-members.ts";
+import { isStopped } from "../../health/etcd-state.ts";
 import type { ObservedNode } from "../../health/observation.ts";
 import { ignoreUserError } from "../../shared/errors.ts";
 import type { WaitContext } from "../execution/node-task.ts";
