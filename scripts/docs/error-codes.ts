@@ -130,6 +130,10 @@ export const errorCodes: Explanations<ErrorCode | CommandProblemCode> & Explanat
   ],
   node_busy: ["The node is still busy, for example because it is booting.", "Wait, then try again."],
   node_failed: ["A step failed on a node.", "Check the node, then run `continue`."],
+  install_failed: [
+    "Talos' installer failed, possibly after it had selected the new version for the next boot.",
+    "Fix the cause, then run the command again with `--allow lose-fallback`.",
+  ],
   rollback_failed: [
     "The node's other boot entry is gone, or doesn't boot.",
     "Run `upgrade` with the version that you need.",

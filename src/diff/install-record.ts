@@ -9,8 +9,8 @@ export type TalosSystem = Stored<typeof systemSchema>;
 export interface InstallRecord extends Stored<typeof installSchema> {
   /** This record is a placeholder, because the stored record can't be read. */
   readonly isDamaged?: true;
-  /** The installer's result is `failed`. This isn't stored in META. */
-  readonly hasFailed?: boolean;
+  /** Why the installer may have selected its entry without setting a fallback. This isn't stored in META. */
+  readonly risk?: "failed" | "result-unreadable";
 }
 
 export interface BootFacts extends Pick<TalosSystem, "entry"> {

@@ -94,6 +94,8 @@ export interface NodeIntent {
   readonly restartsApiServer?: boolean;
   /** The node's etcd member restarts while the node stays up. */
   readonly restartsEtcd?: boolean;
+  /** The work makes Talos save its META partition while the node stays up. */
+  readonly writesMeta?: boolean;
   /** The node's etcd member is briefly unresponsive while the node stays up. */
   readonly pausesEtcd?: boolean;
   /** The work is the automatic revert of a failed change, so unhealthy nodes don't block it. */

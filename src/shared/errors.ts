@@ -44,6 +44,7 @@ export type ErrorCode =
   | "lock_held"
   | "node_busy"
   | "node_failed"
+  | "install_failed"
   | "node_rolled_back"
   | "rollback_failed"
   | "node_timeout"

@@ -78,7 +78,7 @@ test("an installer that fails before it has set the fallback needs consent for a
   const { run, refusalsOf, node } = await startScene("v1.14.9", { violations: ["boot-entry-lost"] });
   await node.setFault({ kind: "installer-exit", code: 7, selectsEntry: true });
 
-  expect((await run(upgradeTo("v1.15.0"))).reason?.code).toBe("node_failed");
+  expect((await run(upgradeTo("v1.15.0"))).reason?.code).toBe("install_failed");
 
   expect(await refusalsOf(upgradeTo("v1.15.0"))).toEqual(["fallback_lost"]);
   expect(await refusalsOf("reboot w1")).toEqual(["fallback_lost"]);

@@ -15,8 +15,10 @@ export interface ControlledMachine extends MachineView {
   readonly servesApi: boolean;
   readonly readsPods: boolean;
   readonly controllers: { readonly outputs: Outputs };
+  readonly meta: ReadonlyMap<number, string>;
   leasedAddress: string | undefined;
   setService(id: string, state: ServicePhase | undefined): void;
+  writeMeta(tag: number, value: string): void;
   applyNode(): NodeFailure | undefined;
   stamp(): Date;
   later(delayMs: number, action: () => void): void;

@@ -1,5 +1,6 @@
 import { isMissing } from "../../config-view.ts";
 import type { JsonObject } from "../../kubernetes/objects/json.ts";
+import { metaTags } from "../state/disk.ts";
 import { systemDisk } from "../state/machine-description.ts";
 import { partitionsOf, partsOfEphemeral } from "../state/partitions.ts";
 import type { Controller } from "./controller.ts";
@@ -14,6 +15,12 @@ export const volumeController: Controller = {
     const labels = new Set([...partitions, ...partsOfEphemeral, ...userVolumes.keys()]);
     const statuses = [...labels].map((id) => ({ id, spec: describe(partitions.indexOf(id), userVolumes.get(id)) }));
     replace("VolumeStatuses.block.talos.dev", statuses);
+
+    // See Talos v1.15.0, internal/app/machined/pkg/controllers/block/volume_config.go.
+    const state = config.ofKind("VolumeConfig").find(({ name }) => name === "STATE");
+    const encryption = JSON.stringify(state?.["encryption"] ?? config.at("machine.systemDiskEncryption.state") ?? null);
+    const saved = machine.meta.get(metaTags.stateEncryption);
+    if (saved !== undefined && saved !== encryption) machine.writeMeta(metaTags.stateEncryption, encryption);
   },
 };
 

@@ -115,7 +115,7 @@ export const imageCodes = {
     isSurprise: false,
     areas: [],
     severity: "error",
-    when: "the node may boot an untested Talos without a fallback: in a rollback to an unrecorded boot entry, after a failed installer, or in an install before the last upgrade has been ready",
+    when: "the node may boot an untested Talos without a fallback: in a rollback to an unrecorded boot entry, after a failed installer or a write to META, or in an install before the last upgrade has been ready",
     fix: "Follow the hint, or add `--allow lose-fallback` if you can reach the node's console.",
   },
   secure_boot_installer: {

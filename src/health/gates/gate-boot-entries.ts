@@ -13,6 +13,7 @@ import {
   pendingInstall,
   runsSystem,
 } from "../../diff/install-record.ts";
+import type { Problem } from "../../shared/errors.ts";
 import { parseImageReference } from "../../talos/images/image-reference.ts";
 import type { GateFinding } from "../gate.ts";
 import type { NodeIntent, OperationIntent } from "../intent.ts";
@@ -45,7 +46,9 @@ export function gateBootEntries(
     return [{ ...finding, severity: "error", message: `${message}. ${loss}`, hint }];
   }
 
-  if (pending.hasFailed && disrupts) return [gateFailedInstall(pending, planned, intent)];
+  const fallbackLoss = describeFallbackLoss(pending, planned);
+  if (fallbackLoss !== undefined)
+    return [requireConsent("lose-fallback", { ...finding, ...fallbackLoss, code: "fallback_lost" }, intent.consents)];
 
   const startsPending = target === undefined && disrupts && !intent.traits.choosesBootEntry;
   if (!startsPending) return [];
@@ -54,10 +57,19 @@ export function gateBootEntries(
   return [{ ...finding, severity: "warning", hint }];
 }
 
-/** Requires consent for a reboot after a failed installer, which selects the new entry before it sets the fallback. */
-function gateFailedInstall({ version }: InstallRecord, { node }: NodeIntent, { consents }: OperationIntent) {
-  const message = `The install of ${version} on ${node.name} failed, so its next boot may start ${version} without a fallback`;
-  return requireConsent("lose-fallback", { code: "fallback_lost", message, evidence: [], node: node.name }, consents);
+/** Says why a pending install may boot without a fallback. An installer selects its entry before it sets one. */
+function describeFallbackLoss(
+  { version, risk }: InstallRecord,
+  { node: { name }, disrupts, writesMeta }: NodeIntent,
+): Problem | undefined {
+  if (writesMeta) {
+    const message = `Changing the encryption of STATE on ${name} erases the fallback of its upgrade to ${version}`;
+    return { message, hint: "Finish or discard that upgrade first." };
+  }
+  if (!disrupts || risk === undefined) return undefined;
+
+  const cause = risk === "failed" ? "failed" : "has a result that can't be read from Kubernetes";
+  return { message: `The install of ${version} on ${name} ${cause}, so its next boot may start it without a fallback` };
 }
 
 function gateMetaKeys(facts: NodeFacts, { node, target }: NodeIntent): readonly GateFinding[] {

@@ -11,6 +11,12 @@ import { describeReboot, drainAndReboot } from "../steps/reboot-node.ts";
 import type { ConfigChange } from "../steps/verify-config.ts";
 import { canTry, isUnconfirmed, resumeTry, tryConfig } from "./try-config.ts";
 
+/**
+ * Matches a line of `ConfigChange.changes` about the encryption of STATE, which Talos copies to META at once.
+ * See Talos v1.15.0, internal/app/machined/pkg/controllers/block/volume_config.go.
+ */
+const stateEncryption = /"VolumeConfig","STATE",|"systemDiskEncryption"(?!,"ephemeral")/;
+
 export interface ApplyOptions {
   readonly mode: "auto" | "no-reboot" | "staged" | "try";
   readonly rebootMode: RebootMode;
@@ -29,6 +35,7 @@ export function applyConfig(node: Node, change: ConfigChange, options: ApplyOpti
   const isAppliedLive = !reboots && options.mode !== "staged";
   const restartsApiServer = isAppliedLive && change.restarts.includes("kube-apiserver");
   const restartsEtcd = isAppliedLive && change.restartsEtcd;
+  const writesMeta = isAppliedLive && change.changes.some((line) => stateEncryption.test(line));
   const isActivated = !change.unchanged && options.mode !== "staged";
   const isTried = options.mode === "try" || (options.mode === "auto" && !reboots && !change.hasStagedConfig);
   const networkChange = isTried ? "tried" : "untried";
@@ -36,7 +43,15 @@ export function applyConfig(node: Node, change: ConfigChange, options: ApplyOpti
   const expectedConfig = change.unchanged ? change.live : change.config;
 
   return {
-    intent: { node, disrupts: reboots, drains: reboots, leavesEtcd: false, restartsApiServer, restartsEtcd },
+    intent: {
+      node,
+      disrupts: reboots,
+      drains: reboots,
+      leavesEtcd: false,
+      restartsApiServer,
+      restartsEtcd,
+      writesMeta,
+    },
     unchanged: change.unchanged && !change.unsaved,
     summary: summarize(change, options, reboots),
     changes: change.changes,

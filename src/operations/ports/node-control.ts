@@ -79,7 +79,7 @@ export interface NodeControl {
   /**
    * Installs an image as the default boot entry, and then sets the fallback. Requires Talos 1.13 or later.
    * The image must have been pulled in this boot. See Talos v1.15.0, cmd/installer/pkg/install/install.go.
-   * @throws UserError `node_failed` if the installer has failed after it may have written to the disk
+   * @throws UserError `install_failed` if the installer has failed after it may have written to the disk
    */
   installImage(node: Node, image: string, options: Abortable): Promise<void>;
   /** Installs an image and reboots in one call, for Talos before 1.13. */

@@ -6,7 +6,7 @@
  */
 
 import type { Node } from "../../desired/cluster/cluster.ts";
-import type { BootFacts } from "../../diff/install-record.ts";
+import type { BootFacts, InstallRecord } from "../../diff/install-record.ts";
 import type { InstallResult } from "../../diff/install-schema.ts";
 import type { LiveNodes } from "../../diff/live-nodes.ts";
 import type { Abortable, NodeProbe } from "../../health/probes.ts";
@@ -16,26 +16,33 @@ import type { ClusterLock } from "../ports/cluster-lock.ts";
 /** Stores a result. This process knows it from then on, even after a failure. @throws UserError from Kubernetes */
 export type SaveInstallResult = (node: Node, result: InstallResult, abortable: Abortable) => Promise<void>;
 
-/** Wraps the ports that read nodes. An install keeps the state `started` while its result can't be read. */
+/** Wraps the ports that read nodes. An install without a known result keeps the state `started`. */
 export function trackInstallResults<Nodes extends NodeProbe>(
   { nodes, liveNodes }: { readonly nodes: Nodes; readonly liveNodes: LiveNodes },
   lock: Pick<ClusterLock, "readMerges" | "saveMerges">,
 ): { readonly nodes: Nodes; readonly liveNodes: LiveNodes; readonly saveInstallResult: SaveInstallResult } {
   const known = new Map<string, InstallResult["state"]>();
+  let hasRead = false;
   let lastSave: Promise<unknown> = Promise.resolve();
 
   async function withResult<Facts extends BootFacts>({ address }: Node, facts: Facts, abortable: Abortable) {
     const { install } = facts;
     if (install?.state !== "started" || install.isDamaged) return facts;
 
-    if (!known.has(keyOf(address, install))) {
-      const { installs = {} } = (await lock.readMerges(abortable).catch(ignoreUserError)) ?? {};
-      for (const [address, result] of Object.entries(installs)) known.set(keyOf(address, result), result.state);
-    }
+    const key = keyOf(address, install);
+    if (!known.has(key)) await readResults(abortable).catch(ignoreUserError);
 
-    const state = known.get(keyOf(address, install));
-    if (state === undefined) return facts;
-    return { ...facts, install: state === "failed" ? { ...install, hasFailed: true } : { ...install, state } };
+    const state = known.get(key);
+    if (state === "installed") return { ...facts, install: { ...install, state } };
+
+    const risk: InstallRecord["risk"] = state ?? (hasRead ? undefined : "result-unreadable");
+    return { ...facts, install: { ...install, risk } };
+  }
+
+  async function readResults(abortable: Abortable): Promise<void> {
+    const { installs = {} } = await lock.readMerges(abortable);
+    for (const [address, result] of Object.entries(installs)) known.set(keyOf(address, result), result.state);
+    hasRead = true;
   }
 
   const observe: NodeProbe["observe"] = async (node, abortable) => {

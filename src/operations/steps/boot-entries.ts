@@ -13,7 +13,7 @@ import type { InstallResult } from "../../diff/install-schema.ts";
 import type { NodeTarget } from "../../health/intent.ts";
 import type { NodeFacts } from "../../health/observation.ts";
 import { ignoreUserError, UserError } from "../../shared/errors.ts";
-import { factsOf, type StepContext, type WaitContext } from "../execution/node-task.ts";
+import { factsOf, type NodeContext, type StepContext, type WaitContext } from "../execution/node-task.ts";
 import { apiSeconds, poll, retry, retryKubernetes, retryNode, withTimeout } from "../execution/poll.ts";
 import type { Detail } from "../execution/record-progress.ts";
 import type { PowerControl } from "../ports/node-control.ts";
@@ -45,8 +45,8 @@ export async function installOnce(
         ports.nodeControl.installImage(node, pinnedImage, { signal }),
       );
     } catch (error) {
-      const mayHaveWritten = error instanceof UserError && error.code === "node_failed";
-      if (mayHaveWritten) await saveResult(context, { startedAt, state: "failed" }, detail);
+      const hasFailed = error instanceof UserError && error.code === "install_failed";
+      if (hasFailed) await saveResult(context, { startedAt, state: "failed" }, detail);
       throw error;
     }
     await saveResult(context, { startedAt, state: "installed" }, detail);
@@ -91,28 +91,36 @@ export async function recordStart(
   return record;
 }
 
+/** Continues with the install that an earlier run has started in this boot, instead of installing again. */
+export async function adoptInstall(context: StepContext, before: NodeFacts, pending: InstallRecord): Promise<void> {
+  await context.write("install", async (detail) => {
+    const isInstalled = pending.state === "installed";
+    detail(isInstalled ? `${pending.version} is already installed` : "an earlier install has an unknown result");
+    await readSameBoot(context, before);
+  });
+}
+
 /**
- * Waits for an installer that was started earlier in this boot, instead of installing again.
+ * Waits for the installer of an interrupted run, so that the node doesn't go down before it has a fallback.
  *
  * An installer keeps running after its client disconnects, and sets the fallback last. Meanwhile, Talos lists its
  * process. See Talos v1.15.0, internal/app/lifecycle/container.go.
  * @throws UserError `node_busy` if it is still running after the install timeout
  */
-export async function awaitInstaller(context: StepContext, before: NodeFacts, pending: InstallRecord): Promise<void> {
-  const { node, ports, limits, clock, signal } = context;
-  const isInstalled = pending.state === "installed";
+export async function awaitInstaller(context: NodeContext): Promise<void> {
+  const { node, reading, ports, limits, clock, signal } = context;
+  const pending = reading.kind === "read" ? pendingInstall(reading.facts) : undefined;
+  if (pending?.state !== "started") return;
+
   const hasEnded = async () => {
     const processes = await retryNode(() => ports.components.resources(node, processKind, { signal }), context);
     return processes.some(({ id }) => id === "installer") ? undefined : true;
   };
-
-  await context.write("install", async (detail) => {
-    detail(isInstalled ? `${pending.version} is already installed` : "an earlier install has an unknown result");
+  await context.step("check", async (detail) => {
+    detail("waiting for an earlier installer");
     const remainingMs = Math.min(installerMs, pending.startedAt + installerMs - clock.now());
-    if (!isInstalled && remainingMs > 0) await clock.sleep(remainingMs, signal);
-    if (!isInstalled && !(await poll(hasEnded, context, limits.installSeconds))) throw bootChangedError(context);
-
-    await readSameBoot(context, before);
+    if (remainingMs > 0) await clock.sleep(remainingMs, signal);
+    if (!(await poll(hasEnded, context, limits.installSeconds))) throw bootChangedError(context);
   });
 }
 

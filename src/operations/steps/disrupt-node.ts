@@ -8,6 +8,7 @@ import { unsealPower } from "../execution/seal-power.ts";
 import { NodeHeld } from "../execution/storage-guard.ts";
 import { findUnhealthy } from "../execution/unhealthy-node.ts";
 import type { PowerControl } from "../ports/node-control.ts";
+import { awaitInstaller } from "./boot-entries.ts";
 import { moveLeader } from "./move-leader.ts";
 import { whyOutOfService } from "./wait-for-node.ts";
 
@@ -39,6 +40,7 @@ export async function disruptNode(context: NodeContext, { afterDrain, act, wait 
     await context.storage.whileLeaving(async () => {
       await context.storage.requireSpare();
       await context.cordonAndDrain();
+      await awaitInstaller(context);
       await afterDrain?.();
       await takeDown(context, act);
       await wait();

@@ -11,14 +11,14 @@ import { type InstallRecord, isInstallOf, isStaged, pendingInstall, runsSystem }
 import type { NodeTarget } from "../../health/intent.ts";
 import { hasRebooted, runsTarget } from "../../health/node-state.ts";
 import type { NodeFacts } from "../../health/observation.ts";
-import { ignoreCodes } from "../../shared/errors.ts";
+import { ignoreUserError } from "../../shared/errors.ts";
 import { hasFeature } from "../../talos/releases.ts";
 import { factsOf, type NodeContext, type NodeTask, type WaitContext } from "../execution/node-task.ts";
 import { retryNode } from "../execution/poll.ts";
 import type { NodeRecord } from "../state/operation-record.ts";
 import type { TaskStatus } from "../state/planned-task.ts";
 import {
-  awaitInstaller,
+  adoptInstall,
   installOnce,
   readSameBoot,
   rebootIntoDefault,
@@ -137,7 +137,7 @@ async function bootIntoTarget(
   const pinnedImage = pending ? target.image : await snapshotAndPull(context, target.image);
   await disruptNode(context, {
     afterDrain: async () => {
-      if (pending) await awaitInstaller(context, running, pending);
+      if (pending) await adoptInstall(context, running, pending);
       else await installOnce(context, running, target, pinnedImage);
       await beforeReboot?.(context);
     },
@@ -150,7 +150,7 @@ async function bootIntoTarget(
 async function completeRecord(context: NodeContext, { install }: NodeFacts, target: UpgradeTarget): Promise<void> {
   if (install === undefined || !isInstallOf(install, target)) return;
   // The upgrade has worked even if this write fails.
-  await rewriteRecord(context, { ...install, state: "installed" }).catch(ignoreCodes("unreachable", "timeout"));
+  await rewriteRecord(context, { ...install, state: "installed" }).catch(ignoreUserError);
 }
 
 /**
@@ -179,7 +179,7 @@ async function rebootFirst(
     afterDrain: async () => {
       // `switchEntry` toggles the default entry, so first make sure that the node hasn't rebooted during the drain.
       if (isPendingTheDefault) await readSameBoot(context, before);
-      else await awaitInstaller(context, before, pending);
+      else await adoptInstall(context, before, pending);
       await beforeReboot?.(context);
     },
     act: (power) => (isPendingTheDefault ? switchEntry(context, power) : rebootIntoDefault(context, power, mode)),

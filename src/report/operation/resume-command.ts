@@ -48,6 +48,7 @@ const lastingFailures: readonly string[] = [
   "canary_not_reverted",
   "config_invalid",
   "input_invalid",
+  "install_failed",
   "node_rolled_back",
   "operation_refused",
   "operation_unsupported",

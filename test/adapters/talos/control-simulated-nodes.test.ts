@@ -278,10 +278,10 @@ describe("images", () => {
   });
 
   test.each([
-    { fault: { kind: "installer-exit", code: 7 }, code: "node_failed" },
-    { fault: { kind: "installer-exit", code: 1 }, code: "node_failed" },
+    { fault: { kind: "installer-exit", code: 7 }, code: "install_failed" },
+    { fault: { kind: "installer-exit", code: 1 }, code: "install_failed" },
     { fault: { kind: "installer-exit", code: 3 }, code: "operation_refused" },
-    { fault: { kind: "installer-exit", code: 77 }, code: "node_failed" },
+    { fault: { kind: "installer-exit", code: 77 }, code: "install_failed" },
     { fault: { kind: "installer-interrupted", messages: 2 }, code: "unreachable" },
   ] as const)("installImage() with $fault returns $code", async ({ fault, code }) => {
     const cluster = await startFreeCluster();

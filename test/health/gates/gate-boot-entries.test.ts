@@ -10,7 +10,7 @@ const stage = (version: string) => ({ ...to(version), disrupts: false });
 
 const { install } = stagedUpgrade;
 const staged = { ...stagedUpgrade, install: { ...install, imageHash: hashImage(to("v1.13.9").target.image) } };
-const failed = { ...staged, install: { ...staged.install, state: "started", hasFailed: true } } as const;
+const failed = { ...staged, install: { ...staged.install, state: "started", risk: "failed" } } as const;
 const neverReady = { fallbackPending: true, ready: false, schematicId: undefined };
 const cameFrom = (version: string) => ({ ...neverReady, bootId: "2", install: { ...install, previous: { version } } });
 

@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 import { gateBootEntries } from "../../../src/health/gates/gate-boot-entries.ts";
 import { factsOf, viewOf } from "../../../src/operations/execution/node-task.ts";
 import { upgradeOperation } from "../../../src/operations/upgrade/definition.ts";
+import { UserError } from "../../../src/shared/errors.ts";
 import { nextImage, operateScene, type Scene } from "../../support/world/operate-scene.ts";
 import { needsReboot, since112, syncing, versionedConfig } from "../../support/world/sync-configs.ts";
 
@@ -135,6 +136,46 @@ describe("a staged upgrade whose result the cluster has lost", () => {
   });
 });
 
+test("a reboot requires consent while the result of the pending install can't be read", async () => {
+  const scene = await operateScene();
+  await scene.operate(`${upgrade} --stage`);
+  scene.world.unreachable.add("kubernetes");
+
+  expect(await findingsOf(scene, "reboot w1 --without-lock")).toContainEqual(
+    expect.objectContaining({ severity: "error", consent: "lose-fallback" }),
+  );
+});
+
+describe("a new encryption key for STATE", () => {
+  const keys = "{ provider: luks2, keys: [{ slot: 0, nodeID: {} }] }";
+  const machine = `  systemDiskEncryption: { state: ${keys} }\n`;
+  const documents = `---\napiVersion: v1alpha1\nkind: VolumeConfig\nname: STATE\nencryption: ${keys}\n`;
+
+  test.each([
+    { desired: { machine }, mode: "no-reboot", isHeld: true },
+    { desired: { documents }, mode: "no-reboot", isHeld: true },
+    { desired: { documents }, mode: "staged", isHeld: false },
+    { desired: { machine: needsReboot }, mode: "no-reboot", isHeld: false },
+  ])("keeps the fallback of a staged upgrade: %j", async ({ desired, mode, isHeld }) => {
+    const scene = await operateScene(syncing({ talos: "v1.14.8" }, { talos: "v1.14.8", ...desired }));
+    await scene.operate("upgrade w1 --version v1.14.9 --stage");
+
+    const findings = await findingsOf(scene, `apply w1 --mode ${mode}`);
+
+    expect(findings.some(({ consent }) => consent === "lose-fallback")).toBe(isHeld);
+  });
+});
+
+test("an upgrade succeeds although its record can't be completed", async () => {
+  const scene = await operateScene();
+  const process = scene.world.process("laptop");
+  process.afterWrite = (what) => {
+    if (what === "meta w1" && scene.world.reboots.length > 0) throw new UserError("no space", { code: "node_failed" });
+  };
+
+  expect(await scene.operate(upgrade, { process })).toHaveProperty("progress.state", "succeeded");
+});
+
 test("the result of an earlier install doesn't count for a later one", async () => {
   const scene = await operateScene();
   await scene.operate("upgrade w1 --version v1.13.9");
@@ -175,9 +216,10 @@ describe("after an install with an unknown result", () => {
   });
 
   test.each([
-    { minutes: 3, writes: ["install", "reboot"] },
-    { minutes: 60, writes: ["install"] },
-  ])("continue doesn't reboot while an installer runs for $minutes minutes", async ({ minutes, writes }) => {
+    { line: "continue", minutes: 3, writes: ["install", "reboot"] },
+    { line: "continue", minutes: 60, writes: ["install"] },
+    { line: "reboot w1", minutes: 3, writes: ["install", "reboot"] },
+  ])("$line doesn't reboot while an installer runs for $minutes minutes", async ({ line, minutes, writes }) => {
     const scene = await operateScene();
     const { world } = scene;
     await killAfterInstall(scene);
@@ -185,13 +227,13 @@ describe("after an install with an unknown result", () => {
     const isRunning = () => world.time.now() < endsAt;
     world.talosResources = (_, type) =>
       type.startsWith("ServicePIDs") && isRunning()
-        ? [{ id: "installer", spec: {}, version: "1", createdAt: 0, updatedAt: 0 }]
+        ? [{ id: "installer", spec: {}, version: 1, createdAt: 0, updatedAt: 0 }]
         : [];
     const process = world.process("laptop-again");
     const early: string[] = [];
     process.afterWrite = (what) => early.push(...(what === "reboot w1" && isRunning() ? [what] : []));
 
-    await scene.continue({ process });
+    await (line === "continue" ? scene.continue({ process }) : scene.operate(line, { process }));
 
     expect([bootWrites(scene), early]).toEqual([writes, []]);
   });

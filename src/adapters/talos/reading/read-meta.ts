@@ -60,7 +60,7 @@ export const metaCall: ApiCall<Meta> = {
 const keySchema = z.object({ value: z.coerce.string() });
 
 /** Serializes the stored fields of an install record. Throws if the record couldn't be parsed again. */
-export function formatInstallRecord({ isDamaged: _damaged, hasFailed: _failed, ...record }: InstallRecord): string {
+export function formatInstallRecord({ isDamaged: _damaged, risk: _risk, ...record }: InstallRecord): string {
   return recordPrefix + toVersionedJson("install record", installSchema.parse(record));
 }
 

@@ -3,7 +3,7 @@
 import { Code, createClient } from "@connectrpc/connect";
 import type { Node } from "../../../desired/cluster/cluster.ts";
 import type { NodeControl } from "../../../operations/ports/node-control.ts";
-import { type ErrorCode, failedCall, UserError } from "../../../shared/errors.ts";
+import { failedCall, UserError } from "../../../shared/errors.ts";
 import { NodeOutput } from "../../../shared/node-output.ts";
 import { hasFeature } from "../../../talos/releases.ts";
 import { readNodeLog } from "../connection/call-failure.ts";
@@ -227,24 +227,29 @@ const missingResult = (action: string): UserError =>
 
 /**
  * The meaning of the installer's exit codes. Before 1.14, installers exit with 1 for every failure.
- * Up to 5, the installer hasn't written anything.
+ * With 2 to 5, the installer hasn't written anything.
  * See Talos v1.15.0, pkg/machinery/constants/constants.go, and v1.13.14, cmd/installer/cmd/installer/root.go.
  */
-const exitCodes: Readonly<Record<number, readonly [code: ErrorCode, meaning: string]>> = {
-  2: ["operation_refused", "invalid input"],
-  3: ["operation_refused", "unsupported machine"],
-  4: ["operation_refused", "incompatible with the running version or the node's state"],
-  5: ["operation_refused", "missing dependency"],
-  6: ["node_failed", "disk read or write failed"],
-  7: ["node_failed", "writing the system or its boot entry failed"],
+const exitCodes: Readonly<Record<number, string>> = {
+  2: "invalid input",
+  3: "unsupported machine",
+  4: "incompatible with the running version or the node's state",
+  5: "missing dependency",
+  6: "disk read or write failed",
+  7: "writing the system or its boot entry failed",
 };
 
 function installerFailed(node: Node, exitCode: number, cause: NodeOutput): UserError {
-  const [code, meaning] = exitCodes[exitCode] ?? ["node_failed"];
+  const meaning = exitCodes[exitCode];
   const reason = `the installer exited with ${exitCode}${meaning ? ` (${meaning})` : ""}`;
+  const isRefusal = exitCode >= 2 && exitCode <= 5;
+  const advice = isRefusal
+    ? "The running system is unchanged. The next attempt first reboots the node, to find out which version it starts."
+    : "The node keeps running, but its next boot may start the new version without a fallback. To try again, run `<command> --allow lose-fallback`.";
+
   return failedCall(`Cannot install the image on ${node.name}`, reason, {
-    code,
+    code: isRefusal ? "operation_refused" : "install_failed",
     cause,
-    hint: `The running system is unchanged. The next attempt first reboots the node, to find out which version it starts. ${readNodeLog(node)}`,
+    hint: `${advice} ${readNodeLog(node)}`,
   });
 }
