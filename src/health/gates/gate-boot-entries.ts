@@ -46,15 +46,28 @@ export function gateBootEntries(
     return [{ ...finding, severity: "error", message: `${message}. ${loss}`, hint }];
   }
 
-  const fallbackLoss = describeFallbackLoss(pending, planned);
-  if (fallbackLoss !== undefined)
-    return [requireConsent("lose-fallback", { ...finding, ...fallbackLoss, code: "fallback_lost" }, intent.consents)];
+  const fallbackLoss = gatePendingFallback(facts, planned, intent);
+  if (fallbackLoss.length > 0) return fallbackLoss;
 
   const startsPending = target === undefined && disrupts && !intent.traits.choosesBootEntry;
   if (!startsPending) return [];
 
   const hint = `Run \`sync ${node.name}\` first. The sync boots and checks the installed version, or discards it if the repository has a different version.`;
   return [{ ...finding, severity: "warning", hint }];
+}
+
+/** Requires consent if the node's pending install may boot without a fallback because of this work. */
+export function gatePendingFallback(
+  facts: NodeFacts,
+  planned: NodeIntent,
+  { consents }: OperationIntent,
+): readonly GateFinding[] {
+  const pending = pendingInstall(facts);
+  const problem = pending && describeFallbackLoss(pending, planned);
+  if (problem === undefined) return [];
+
+  const finding = { ...problem, code: "fallback_lost", evidence: [], node: planned.node.name } as const;
+  return [requireConsent("lose-fallback", finding, consents)];
 }
 
 /** Says why a pending install may boot without a fallback. An installer selects its entry before it sets one. */

@@ -2,9 +2,12 @@
 
 import { etcdSources } from "../../health/etcd-members.ts";
 import { asWarning, type GateFinding } from "../../health/gate.ts";
+import { gatePendingFallback } from "../../health/gates/gate-boot-entries.ts";
 import { gateIdentity, gateNodeRole } from "../../health/gates/gate-identity.ts";
 import { gateUpgraderWork } from "../../health/gates/gate-upgraders.ts";
 import type { OperationIntent } from "../../health/intent.ts";
+import { factsIn } from "../../health/observe-cluster.ts";
+import { withoutOffer } from "../../health/require-consent.ts";
 import { runRecovery } from "../steps/recovery-steps.ts";
 import { gateRunnerNode, gateTalosLimits } from "./gates/gate-plan.ts";
 import { bindParts } from "./planning/bind-plan.ts";
@@ -39,9 +42,15 @@ export async function prepareRecovery(
       reading.kind === "read" && reading.facts.role === "controlplane" && node.role === "worker";
     return isPlanned || isMistakenForWorker;
   });
+  const lostFallbacks = intent.nodes.flatMap((planned) => {
+    const facts = factsIn(observation, planned.node.name);
+    return facts ? gatePendingFallback(facts, planned, intent) : [];
+  });
   const findings = [
     ...plan.findings,
     ...involved.flatMap((observed) => [...gateIdentity(observation, observed, intent), ...gateNodeRole(observed)]),
+    // `reset-cluster` takes no consents, and its confirmation already gives up the nodes.
+    ...(command.name === "reset-cluster" ? lostFallbacks.map(asWarning).map(withoutOffer) : lostFallbacks),
     ...gateTalosLimits(spec, intent.nodes, observation),
     ...gateRunner(intent, place),
     // Only warn, because the other upgrade tool may be waiting for the node that this command recovers.

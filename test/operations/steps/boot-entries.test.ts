@@ -3,6 +3,7 @@ import { gateBootEntries } from "../../../src/health/gates/gate-boot-entries.ts"
 import { factsOf, viewOf } from "../../../src/operations/execution/node-task.ts";
 import { upgradeOperation } from "../../../src/operations/upgrade/definition.ts";
 import { UserError } from "../../../src/shared/errors.ts";
+import { clusterToRecover, snapshotName } from "../../support/world/cluster-to-recover.ts";
 import { nextImage, operateScene, type Scene } from "../../support/world/operate-scene.ts";
 import { needsReboot, since112, syncing, versionedConfig } from "../../support/world/sync-configs.ts";
 
@@ -144,6 +145,20 @@ test("a reboot requires consent while the result of the pending install can't be
   expect(await findingsOf(scene, "reboot w1 --without-lock")).toContainEqual(
     expect.objectContaining({ severity: "error", consent: "lose-fallback" }),
   );
+});
+
+test.each([
+  { line: `restore ${snapshotName}`, severity: "error" },
+  { line: "reset-cluster", severity: "warning" },
+])("$line reports an install whose result is unreadable as $severity", async ({ line, severity }) => {
+  const { world, prepare } = await clusterToRecover({ lost: ["m2", "m3"] });
+  const one = world.at("m1");
+  const pending = { version: "v1.13.9", imageHash: "", previous: one.runs, startedAt: 1, state: "started" } as const;
+  one.install = { ...pending, bootId: String(one.bootTime) };
+
+  const { findings } = await prepare(line);
+
+  expect(findings).toContainEqual(expect.objectContaining({ code: "fallback_lost", node: "m1", severity }));
 });
 
 describe("a new encryption key for STATE", () => {
