@@ -34,8 +34,8 @@ describe("a comparison of a Talos version with a number", () => {
     expect(comparesVersion(line)).toBe(true);
   });
 
-  test("is only in releases.ts, and in the marks of the field tables", () => {
-    const allowed = /^src\/talos\/(releases|fields\/(\w+-fields|component-types))\.ts$/;
+  test("is only in releases.ts, the release notes, and the marks of the field tables", () => {
+    const allowed = /^src\/(talos\/(releases|fields\/(\w+-fields|component-types))|diff\/dangers\/release-notes)\.ts$/;
     const found = globSync("src/**/*.ts")
       .filter((file) => !allowed.test(file))
       .flatMap((file) =>
