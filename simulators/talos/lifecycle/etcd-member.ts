@@ -2,7 +2,7 @@
 
 import { removalRefusal } from "../state/etcd-membership.ts";
 import { etcdPhaseOf, knowsMemberId } from "../state/etcd-phase.ts";
-import { hasMembershipController, overridesEtcdFlag } from "../state/etcd-settings.ts";
+import { hasMembershipController, lacksEtcdImage, overridesEtcdFlag } from "../state/etcd-settings.ts";
 import { readContent } from "../state/etcd-snapshot.ts";
 import type { Machine } from "../state/machine.ts";
 import type { ServicePhase } from "../state/services.ts";
@@ -76,7 +76,7 @@ export function requestBootstrap(
 function startCluster(machine: Machine, { failure, snapshot }: Recovery): void {
   startSoon(machine, function start() {
     // Talos keeps trying to pull etcd's image.
-    if (machine.faults.has("pull-fails")) return startSoon(machine, start);
+    if (machine.faults.has("pull-fails") || lacksEtcdImage(machine)) return startSoon(machine, start);
     if (failure !== undefined) return fail(machine, failure);
     machine.disk.etcdData = true;
     machine.etcd = machine.etcd.createAnother([machine]);
@@ -157,6 +157,7 @@ function listService(machine: Machine): boolean {
 
 function startMember(machine: Machine): void {
   if (hasMembershipController(machine) && !listService(machine)) return;
+  if (lacksEtcdImage(machine)) return;
 
   const member = machine.etcd.members.find(({ address }) => address === machine.address);
   if (member?.learner) promoteLater(machine);

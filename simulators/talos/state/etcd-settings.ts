@@ -1,5 +1,5 @@
 /** What Talos makes of the etcd settings in a machine's config. */
-import { textsIn, viewConfig } from "../../config-view.ts";
+import { isMissing, textsIn, viewConfig } from "../../config-view.ts";
 import { asObject } from "../../kubernetes/objects/json.ts";
 import { isAtLeast } from "../version-profile.ts";
 import { inSubnet } from "./in-subnet.ts";
@@ -29,6 +29,9 @@ const managedFlags = ["name", "data-dir", "listen-peer-urls", "listen-client-url
 export function overridesEtcdFlag({ activeConfig }: Machine): boolean {
   return Object.keys(asObject(settingsIn(activeConfig)["extraArgs"])).some((flag) => managedFlags.includes(flag));
 }
+
+/** Whether the config names an etcd image that doesn't exist. Talos keeps trying to pull it. */
+export const lacksEtcdImage = ({ activeConfig }: Machine): boolean => isMissing(settingsIn(activeConfig)["image"]);
 
 const settingsIn = (config: Uint8Array | undefined) => viewConfig(config).section("EtcdMemberConfig", "cluster.etcd");
 

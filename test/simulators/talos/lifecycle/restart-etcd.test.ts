@@ -37,3 +37,14 @@ it("etcd stays down while its image can't be pulled, and starts with the next co
   await pass(30);
   expect(isRunning()).toBe(true);
 });
+
+it.each(["v1.14.9", "v1.15.0"])("etcd stays down after Talos %s boots without its image", async (version) => {
+  const { configure, pass, node, isRunning } = await startMember(version);
+  configure({ "cluster.etcd.image": "registry.k8s.io/no-such:v3.7.5" });
+
+  const rebooting = node.reboot();
+  await pass(120);
+  await rebooting;
+
+  expect(isRunning()).toBe(false);
+});
