@@ -80,6 +80,7 @@ const eth0 = (entries = "") => devices(`interface: eth0, dhcp: true, ${entries}`
 const selected = (driver: string, entries = "") => `deviceSelector: { driver: ${driver} }, dhcp: true, ${entries}`;
 const link = (kind: string, entries = "") => `${empty}\n---\n{ kind: ${kind}Config, name: eth0, ${entries} }`;
 const alias = "\n---\n{ kind: LinkAliasConfig, name: eth0, selector: { match: 'true' } }";
+const ringsWhere = (match: string) => link("Ethernet", `selector: { match: "${match}" }, rings: { rx: 64 }`);
 const jumbo = "mtu: 9000";
 
 test.each([
@@ -123,6 +124,8 @@ test.each([
     link("Ethernet", "features: { a: false }"),
     link("Ethernet", "features: { b: false }"),
   ],
+  ["an EthernetConfig gets another selector", "manual", ringsWhere("true"), ringsWhere("link.mtu > 1500u")],
+  ["an EthernetConfig with a selector is renamed", "none", ringsWhere("true"), ringsWhere("true").replace("eth0", "a")],
   ["an EthernetConfig is removed", "manual", link("Ethernet", "rings: { rx: 64 }"), empty],
   [
     "an offload is disabled",

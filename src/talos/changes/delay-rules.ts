@@ -63,18 +63,19 @@ const ofUserVolumes = (...fields: readonly string[]) =>
   );
 
 const ofLinks = (field: string) => [...listLinkKinds().map((kind) => `${kind}.${field}`), `VethConfig.peer.${field}`];
+const ofInterfaces = (...fields: readonly string[]) => fields.map((field) => `machine.network.interfaces.*.${field}`);
 
 /**
  * Builds the rule for a link setting that stays active until the next boot when it is removed from the config.
  *
  * @param what the setting's name in the message
- * @param rootFields the fields of an entry in `machine.network.interfaces` whose change can remove the setting. `when`
- * needs only `fields`, because `dropsLinkSetting` converts those entries to documents.
+ * @param otherFields further fields whose change can remove the setting. `when` needs only `fields`, because
+ * `dropsLinkSetting` converts the entries of `machine.network.interfaces` to documents.
  */
-function keptUntilBoot(what: string, fields: readonly string[], rootFields: readonly string[] = []): DelayRule {
+function keptUntilBoot(what: string, fields: readonly string[], otherFields: readonly string[] = []): DelayRule {
   return {
     waitsFor: "reboot",
-    fields: [...fields, ...rootFields.map((field) => `machine.network.interfaces.*.${field}`)],
+    fields: [...fields, ...otherFields],
     when: (transition) => fields.some((field) => dropsLinkSetting(transition, field)),
     reason: {
       message: `Removing ${what} needs a reboot, because the link keeps a value that the config no longer sets`,
@@ -127,7 +128,7 @@ const listedRules: readonly DelayRule[] = [
   },
   { waitsFor: "reboot", fields: ["machine.kernel.modules", "KernelModuleConfig"], unlessNew: "value" },
   // See Talos v1.13.9, internal/app/machined/pkg/controllers/network/link_spec.go (`syncLink`).
-  keptUntilBoot("an MTU", ofLinks("mtu"), ["mtu", "vlans.*.mtu", "interface", "ignore"]),
+  keptUntilBoot("an MTU", ofLinks("mtu"), ofInterfaces("mtu", "vlans.*.mtu", "interface", "ignore")),
   keptUntilBoot("`multicast`", ofLinks("multicast")),
   keptUntilBoot(
     "`hardwareAddr`",
@@ -135,12 +136,13 @@ const listedRules: readonly DelayRule[] = [
   ),
   // Talos resets a bond's other options.
   // See Talos v1.13.9, internal/app/machined/pkg/adapters/network/bond_master_spec.go (`Encode`).
-  keptUntilBoot("a bond's `primary`", ["BondConfig.primary"], ["bond.primary"]),
+  keptUntilBoot("a bond's `primary`", ["BondConfig.primary"], ofInterfaces("bond.primary")),
   keptUntilBoot("a bond's `adLACPActive`", ["BondConfig.adLACPActive"]),
   // See Talos v1.13.9, internal/app/machined/pkg/controllers/network/ethernet_spec.go (`apply`).
   keptUntilBoot(
     "an Ethernet setting",
     ["features", "rings", "channels", "wakeOnLan", "flowControl"].map((field) => `EthernetConfig.${field}`),
+    ["EthernetConfig.selector"],
   ),
   // containerd reads credentials at startup. Since 1.14, Talos restarts containerd when they change.
   // See Talos v1.14.0-rc.1, internal/app/machined/pkg/controllers/cri/service.go.

@@ -46,7 +46,7 @@ export function dropsLinkSetting({ live, desired }: Transition, field: string): 
   if (!physicalKinds.includes(kind))
     return lost.some(({ link }) => desiredLinks.some((other) => isSameLink(link, other)));
 
-  // The config doesn't say which link a selector matches. If a selector is involved, assume that each added setting
+  // The config doesn't say which link a `deviceSelector` matches. If one is involved, assume that each added setting
   // replaces a removed one. For example, an MTU that moves from `eth0` to a `deviceSelector` isn't lost.
   const gained = subtract(after, before);
   const replacedCount = [...lost, ...gained].some(usesSelector) ? gained.length : 0;
@@ -67,8 +67,13 @@ function subtract(settings: readonly Setting[], others: readonly Setting[]): rea
   return settings.filter(({ link, key }) => !others.some((other) => other.key === key && isSameLink(link, other.link)));
 }
 
-const isSameLink = (one: MapNode, other: MapNode) =>
-  revealText(nodeAt(one, "name")) === revealText(nodeAt(other, "name"));
+const isSameLink = (one: MapNode, other: MapNode) => identify(one) === identify(other);
 
-/** Checks whether a selector identifies the link. `nameComparedBy` stores that selector as a `Secret` in the name. */
+/**
+ * The name of an `EthernetConfig` with a selector is only a label.
+ * See Talos v1.15.0, internal/app/machined/pkg/controllers/network/ethernet_config.go.
+ */
+const identify = (link: MapNode) => revealText(nodeAt(link, "selector.match") ?? nodeAt(link, "name"));
+
+/** Checks whether a `deviceSelector` identifies the link. `nameComparedBy` stores it as a `Secret` in the name. */
 const usesSelector = ({ link }: Setting) => scalarAt(link, "name")?.value instanceof Secret;
