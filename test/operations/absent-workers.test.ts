@@ -338,7 +338,7 @@ describe("a sync whose Talos upgrade needs a newer kube-proxy", () => {
 
     const errors = await errorsIn(scene, "sync --exclude w2");
 
-    expect(errors).toMatchObject([{ code: "kubernetes_version", evidence: ["w2: not Ready"] }]);
+    expect(errors).toMatchObject([{ code: "kubernetes_skew", evidence: ["w2: not Ready"] }]);
   });
 
   it("succeeds if the excluded worker is on", async () => {

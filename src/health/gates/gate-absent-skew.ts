@@ -51,7 +51,7 @@ export function gateHeldProxy(
   const message = `Talos ${talos} needs a newer kube-proxy, which Kubernetes doesn't roll out while a worker is down`;
   const hint = "Bring the worker back, or delete its Node.";
   const evidence = down.map(({ name }) => `${name}: not Ready`);
-  return [{ code: "kubernetes_version", severity: "error", message, evidence, hint }];
+  return [{ code: "kubernetes_skew", severity: "error", message, evidence, hint }];
 }
 
 function gateWorker(observed: ObservedNode, { kubernetes }: ClusterObservation, target: string): GateFinding[] {
