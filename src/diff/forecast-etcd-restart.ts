@@ -35,8 +35,8 @@ export function restartsEtcd(documents: readonly DocumentDiff[], target: Target)
   // Without `etcdAddresses`, new subnets always count. Even if the member is in them, it stops listening on 0.0.0.0.
   if (changesEtcd({ live, desired })) return true;
 
-  const renames = ({ text, node }: FoundValue) => isSecret(node) || text.split(".")[0] !== target.hostname;
-  if (listAdded(live, desired, hostnamePlaces).some(renames)) return true;
+  const changesHostname = listHostnameSettings(live) !== listHostnameSettings(desired);
+  if (changesHostname && !pinsHostname(target)) return true;
 
   const isNew = (value: FoundValue) => isSecret(value.node) || !target.etcdAddresses?.includes(hostOf(value));
   const addresses = [
@@ -47,11 +47,25 @@ export function restartsEtcd(documents: readonly DocumentDiff[], target: Target)
 }
 
 const hostnamePlaces = ["machine.network.hostname", "HostnameConfig:hostname"];
+const automaticHostnamePlaces = ["machine.features.stableHostname", "HostnameConfig:auto"];
 const addressPlaces = [
   "machine.network.interfaces.*.addresses.*",
   "machine.network.interfaces.*.vlans.*.addresses.*",
   ...listLinkKinds("addresses").map((kind) => `${kind}:addresses.*.address`),
 ];
+
+function listHostnameSettings(config: MachineConfig): string {
+  return valuesAt(config, ...hostnamePlaces, ...automaticHostnamePlaces)
+    .map(({ text }) => text)
+    .join();
+}
+
+/** Checks that the config sets the node's current hostname. Otherwise DHCP, the platform or Talos may pick another. */
+function pinsHostname({ desired, hostname }: Target): boolean {
+  return valuesAt(desired, ...hostnamePlaces).some(
+    ({ text, node }) => !isSecret(node) && text.split(".")[0] === hostname,
+  );
+}
 
 function listAdded(before: MachineConfig, after: MachineConfig, places: readonly string[]): readonly FoundValue[] {
   const old = valuesAt(before, ...places).map(({ text }) => text);
