@@ -15,6 +15,13 @@ export const configCodes = {
     severity: "warning",
     when: "a node doesn't run its stored config. A plan reports it if the node may not come back from its reboot, or if the change depends on the failing controller",
     fix: "Fix the config, and run `sync`.",
+    otherCases: [
+      {
+        severity: "error; warning with `--allow control-plane`",
+        when: "`restore` would wipe a node whose etcd settings fail, or differ from the repository's",
+        fix: "If the settings have stopped etcd, correct them and run `sync` instead.",
+      },
+    ],
   },
   effect_unreadable: {
     isSurprise: false,

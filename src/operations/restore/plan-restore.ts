@@ -13,6 +13,7 @@ import { plannedTask, type RecoveryPlan, type RecoverySource } from "../engine/r
 import type { HashedSnapshot, SnapshotSource, StoredSnapshot } from "../ports/snapshot-store.ts";
 import type { OperationRecord } from "../state/operation-record.ts";
 import { findEtcdStart, firstControlPlane } from "../steps/bootstrap-etcd.ts";
+import { gateEtcdSettings } from "./gate-etcd-settings.ts";
 import { gateWipedCopies } from "./gate-wiped-copies.ts";
 import { gateRestore, restoreEtcd, waitForNodes } from "./restore-etcd.ts";
 
@@ -39,6 +40,8 @@ export async function planRestore(
     findSurvivors(source),
   ]);
   const wipedCopies = await gateWipedCopies(survivors, access.machines, { ...revision.context, consents: command });
+  const survivingNodes = survivors.map(({ node }) => node);
+  const settingsFindings = await gateEtcdSettings(survivingNodes, source, command);
   const controlPlanes = observation.nodes.map(({ node }) => node).filter(({ role }) => role === "controlplane");
   const restoreNode = firstControlPlane(controlPlanes);
   const affectedNodes = new Set([restoreNode, ...controlPlanes, ...installs.map(({ node }) => node)]);
@@ -58,6 +61,7 @@ export async function planRestore(
       ...gateUnsigned(snapshot),
       ...(name === "latest" ? gateLatest(snapshot, source.now) : []),
       ...survivorFindings,
+      ...settingsFindings,
       ...wipedCopies,
       ...findings,
     ],
