@@ -144,6 +144,12 @@ export function hasLeader({ leaderId }: EtcdFacts): boolean {
   return !/^0*$/.test(leaderId);
 }
 
+/** Checks that the node's member responds and knows a leader. Any other member contributes to no quorum. */
+export function seesLeader(observed: ObservedNode): boolean {
+  const facts = etcdOf(observed);
+  return facts !== undefined && hasLeader(facts);
+}
+
 /** Checks whether the node's member reports itself as the leader. */
 export function isLeader(observed: ObservedNode): boolean {
   const facts = etcdOf(observed);

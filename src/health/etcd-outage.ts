@@ -1,6 +1,14 @@
 /** Diagnoses the states in which the control plane nodes don't form a single etcd cluster with a leader. */
 import type { Problem } from "../shared/errors.ts";
-import { type EtcdSource, etcdSources, etcdStateOf, explainUnhealthy, hasLeader, quorumOf } from "./etcd-members.ts";
+import {
+  type EtcdSource,
+  etcdSources,
+  etcdStateOf,
+  explainUnhealthy,
+  hasLeader,
+  quorumOf,
+  seesLeader,
+} from "./etcd-members.ts";
 import { isFailing, isStopped } from "./etcd-state.ts";
 import type { GateCode, GateFinding } from "./gate.ts";
 import type { ObservedNode } from "./observation.ts";
@@ -13,7 +21,7 @@ const outages = {
   },
   etcd_quorum_lost: {
     message: "etcd has lost its quorum",
-    hint: "Run `etcd snapshot` before you restart a surviving node. Then bring the other members back, or run `restore <snapshot>`.",
+    hint: "Run `etcd snapshot` before you restart a surviving node. Then bring the other members back, or run `restore <snapshot>`. If etcd's settings are the cause, correct them and run `sync` instead.",
   },
   etcd_no_leader: {
     message: "etcd has no leader",
@@ -125,10 +133,19 @@ export async function unlessEtcdIsDown<Value>(
     throw error;
   });
   const watching = observing.then(({ nodes }) => {
-    const code = findEtcdOutage(nodes)?.code;
-    if (code === "etcd_not_bootstrapped" || code === "etcd_quorum_lost") down.abort();
+    if (isEtcdDown(nodes)) down.abort();
   });
 
   const [value] = await Promise.all([reading, watching]);
   return value;
+}
+
+/** Talos' health check lags behind etcd, so a member that knows a leader isn't down, whatever that check says. */
+function isEtcdDown(nodes: readonly ObservedNode[]): boolean {
+  const controlPlanes = nodes.filter(({ node }) => node.role === "controlplane");
+  const isDown = (observed: ObservedNode) => isFailing(etcdStateOf(observed)) && !seesLeader(observed);
+  if (controlPlanes.length > 0 && controlPlanes.every(isDown)) return true;
+
+  const code = findEtcdOutage(nodes)?.code;
+  return code === "etcd_not_bootstrapped" || code === "etcd_quorum_lost";
 }

@@ -1,6 +1,9 @@
+import { setTimeout } from "node:timers/promises";
 import { describe, expect, test } from "vitest";
+import type { Node } from "../../src/desired/cluster/cluster.ts";
 import type { NodeReading } from "../../src/health/observation.ts";
 import { observeCluster } from "../../src/health/observe-cluster.ts";
+import type { Abortable } from "../../src/health/probes.ts";
 import { node, observedCluster, silent } from "../support/observed-cluster.ts";
 
 const names = ["talos-m01", "talos-m02", "talos-w01", "talos-w02", "talos-w03"];
@@ -50,6 +53,28 @@ describe("observeCluster()", () => {
       ),
     ).toEqual(whole);
     expect(ports.most()).toBe(2);
+  });
+
+  test.each([
+    { etcd: undefined, kind: "problem" },
+    { etcd: "with a leader", kind: "read" },
+  ])("gives $kind for a slow Kubernetes if all etcd services fail, with a status $etcd", async ({ etcd, kind }) => {
+    const ports = probes();
+    const observeNode = async (one: Node): Promise<NodeReading> => {
+      const reading = await ports.nodes.observe(one);
+      if (reading.kind !== "read") return reading;
+      const etcdState = { kind: "running", isHealthy: false } as const;
+      return { ...reading, facts: { ...reading.facts, etcdState, etcd: etcd ? reading.facts.etcd : undefined } };
+    };
+    const observeSlowly = ({ signal }: Abortable) => setTimeout(200, whole.kubernetes, { signal });
+
+    const { kubernetes } = await observeCluster(
+      [node("talos-m01"), node("talos-m02")],
+      { nodes: { ...ports.nodes, observe: observeNode }, kubernetes: { ...ports.kubernetes, observe: observeSlowly } },
+      new AbortController(),
+    );
+
+    expect(kubernetes.kind).toBe(kind);
   });
 
   test("ends with the signal's reason", async () => {

@@ -1,9 +1,12 @@
 /** Talos 1.15 restarts etcd as soon as its settings change. The world fails a test if that costs the quorum. */
 
 import { describe, expect, it } from "vitest";
+import { errorsOf, type GateFinding } from "../../src/health/gate.ts";
+import { makeSnapshot } from "../support/snapshot.ts";
 import { atStep } from "../support/world/at-step.ts";
+import { snapshotName } from "../support/world/cluster-to-recover.ts";
 import { nodesNamed } from "../support/world/lacking.ts";
-import { operateScene, type SceneOptions } from "../support/world/operate-scene.ts";
+import { operateScene, type RunOptions, type SceneOptions } from "../support/world/operate-scene.ts";
 import { needsNoReboot, syncing } from "../support/world/sync-configs.ts";
 
 const talos = "v1.15.0";
@@ -88,6 +91,22 @@ describe("the plan", () => {
     expect(nodes[0]?.summary.includes("restarts etcd")).toBe(restarts);
   });
 
+  const named = "  network: { hostname: m1 }\n";
+  const stable = "  features: { stableHostname: true }\n";
+  const auto = (mode: string) => `---\n{ apiVersion: v1alpha1, kind: HostnameConfig, auto: "${mode}" }\n`;
+
+  it.each([
+    { name: "a removed hostname", restarts: true, from: { machine: named }, to: {} },
+    { name: "stableHostname", restarts: true, from: {}, to: { machine: stable } },
+    { name: "auto", restarts: true, from: { documents: auto("stable") }, to: { documents: auto("off") } },
+    { name: "an unused stableHostname", restarts: false, from: { machine: named }, to: { machine: named + stable } },
+    { name: "a moved stableHostname", restarts: false, from: { machine: stable }, to: { documents: auto("stable") } },
+  ])("restarts etcd for $name: $restarts", async ({ from, to, restarts }) => {
+    const { prepare } = await operateScene(syncing({ talos, ...from }, { machine: "", documents: "", ...to }));
+
+    expect((await prepare("apply m1")).nodes[0]?.summary.includes("restarts etcd")).toBe(restarts);
+  });
+
   it.each([
     { version: "v1.14.8", line: "apply m1", summary: "reboots" },
     { version: talos, line: "apply m1 --mode staged", summary: "active after the next reboot" },
@@ -121,6 +140,75 @@ it("sync repairs two members that a bad flag has stopped", async () => {
   const result = await operate("sync");
 
   expect([result?.progress.reason, world.healthy.length]).toEqual([undefined, 3]);
+});
+
+describe("after a bad flag has stopped etcd", () => {
+  const restore = "restore latest --confirm main";
+  const refusals = ({ findings }: { findings: readonly GateFinding[] }) => errorsOf(findings).map(({ code }) => code);
+
+  async function stoppedEtcd(options: SceneOptions = {}) {
+    const configs = syncing({ ...live, documents: flag("no-such-flag") }, live);
+    const scene = await changingEtcd(undefined, { ...configs, ...options });
+    scene.world.snapshotFiles.set(`${snapshotName}.db`, makeSnapshot(4));
+    for (const one of scene.world.nodes) scene.world.follow(one);
+    await scene.world.time.elapse(60_000);
+    return scene;
+  }
+
+  it("sync repairs all members, also the one that runs without a leader", async () => {
+    const { world, operate } = await stoppedEtcd();
+    world.at("m1").broken.follow([]);
+
+    const result = await operate("sync --allow unhealthy-nodes");
+
+    expect([result?.progress.state, world.healthy.length]).toEqual(["succeeded", 3]);
+  });
+
+  it("sync pauses after the first of three members, and repairs the others when it runs again", async () => {
+    const { world, operate } = await stoppedEtcd();
+
+    const first = await operate("sync");
+    expect(first?.progress.reason?.hint).toContain("--allow unhealthy-nodes");
+
+    const second = await operate("sync");
+    expect([second?.progress.state, world.healthy.length]).toEqual(["succeeded", 3]);
+  });
+
+  it("sync repairs the only member without waiting for each read of Kubernetes", async () => {
+    const { world, operate, changed } = await stoppedEtcd({ nodes: nodesNamed("m1") });
+    let timeouts = 0;
+    const probes: RunOptions["probes"] = ({ kubernetes }) => {
+      const observe: typeof kubernetes.observe = async (scope) => {
+        if (changed().length > 0) {
+          await world.time.sleep(40_000, scope.signal);
+          timeouts += 1;
+        }
+        return kubernetes.observe(scope);
+      };
+      return { kubernetes: { ...kubernetes, observe } };
+    };
+
+    const result = await operate("sync --accept-downtime", { probes });
+
+    expect([result?.progress.state, timeouts]).toEqual(["succeeded", 0]);
+  });
+
+  it("restore needs consent if the repository has other settings", async () => {
+    const { prepare } = await stoppedEtcd();
+
+    expect(refusals(await prepare(restore))).toEqual(["config_not_in_effect"]);
+    expect(refusals(await prepare(`${restore} --allow control-plane`))).toEqual([]);
+  });
+
+  it.each([
+    { controller: "etcd.ServiceController", codes: ["config_not_in_effect"] },
+    { controller: "k8s.KubeletSpecController", codes: [] },
+  ])("restore without a usable config reports $codes if $controller fails", async ({ controller, codes }) => {
+    const { world, prepare } = await stoppedEtcd({ desired: "machine: {{ missing }" });
+    world.controllers = () => [{ controller, errors: ["no"], failedAt: 0, isStopped: true, hasTriedConfig: true }];
+
+    expect(refusals(await prepare(restore))).toEqual(codes);
+  });
 });
 
 describe.each(["sync", "apply all --mode no-reboot"])("the revert in %s", (line) => {

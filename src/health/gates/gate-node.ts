@@ -3,7 +3,7 @@
 import type { Node } from "../../desired/cluster/cluster.ts";
 import { presentIn } from "../absent-workers.ts";
 import { isApiDown } from "../api-outage.ts";
-import { etcdMembers, etcdOf } from "../etcd-members.ts";
+import { etcdMembers, seesLeader } from "../etcd-members.ts";
 import { withoutSpaceAlarm } from "../etcd-space.ts";
 import { asWarning, type GateFinding } from "../gate.ts";
 import type { NodeIntent, OperationIntent } from "../intent.ts";
@@ -56,8 +56,8 @@ export function gateNode(
   }
 
   if (planned.disrupts) return [...findings, ...gateDisruption(observation, observed, planned, intent)];
-  // A member that is down during an outage has no vote to lose, and the new settings may be its repair.
-  const isMemberLost = etcdOf(observed) === undefined && isApiDown(observation);
+  // A member without a leader has no quorum to lose during an outage, and new settings may be its repair.
+  const isMemberLost = !seesLeader(observed) && isApiDown(observation);
   const stopsMember = planned.pausesEtcd || (planned.restartsEtcd && !isMemberLost);
   if (stopsMember) return [...findings, ...gateEtcdLoss(observation.nodes, planned, intent)];
   return [...findings, ...gateLiveApply(observation, planned, intent)];

@@ -5,6 +5,7 @@
  * journal stores the keys of the passed probes. Keys are *inherited* if an earlier change to the node is unverified.
  */
 
+import { isApiDown } from "../../../health/api-outage.ts";
 import { podStart, searchList } from "../../../health/node-probes/new-pod.ts";
 import { openSource, type ProbeSubject } from "../../../health/node-probes/open-source.ts";
 import { apps } from "../../../health/node-probes/pods.ts";
@@ -52,6 +53,8 @@ export async function readProbeBaseline(task: NodeTask, view: NodeView, servesAp
   const subject = {
     node,
     facts: factsOf(node, reading),
+    // During an outage, every further read would hang until it times out.
+    reading: isApiDown(observation) ? observation.kubernetes : undefined,
     // On a retry, ignore earlier crashes, because the first attempt of this change may have caused them.
     steadySince: isSecondTry ? at : at - steadySeconds * 1000,
     server: servesApi ? node : undefined,
