@@ -20,6 +20,7 @@ async function forward(client: Socket, servers: readonly string[]): Promise<void
       () => true,
       () => false,
     );
+    if (client.destroyed) return void server.destroy();
     if (isOpen) return void pipeline(client, server, client, () => undefined);
   }
   client.destroy();
