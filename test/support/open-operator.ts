@@ -9,8 +9,8 @@ import { formatCommand } from "../../src/chatops/format-command.ts";
 import { parseCommand } from "../../src/chatops/parse-command.ts";
 import type { Cluster, Node } from "../../src/desired/cluster/cluster.ts";
 import { readSettings } from "../../src/desired/settings/read-settings.ts";
+import { trackInstallResults } from "../../src/operations/execution/track-install-results.ts";
 import type { OperatePorts, OperationSpec } from "../../src/operations/operate.ts";
-import { trackInstallResults } from "../../src/operations/state/install-results.ts";
 import type { OperationProgress } from "../../src/operations/state/operation.ts";
 import { memoryFiles } from "./memory-files.ts";
 

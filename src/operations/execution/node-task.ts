@@ -13,7 +13,6 @@ import type { Helmfile } from "../ports/helmfile.ts";
 import type { KubernetesControl } from "../ports/kubernetes-control.ts";
 import type { StepControl } from "../ports/node-control.ts";
 import type { SnapshotStore } from "../ports/snapshot-store.ts";
-import type { SaveInstallResult } from "../state/install-results.ts";
 import type { Write } from "../state/node-lifecycle.ts";
 import type { StepName, WriteStep } from "../state/operation.ts";
 import type { Baseline, NodeRecord } from "../state/operation-record.ts";
@@ -22,6 +21,7 @@ import type { Timing } from "./poll.ts";
 import type { Detail } from "./record-progress.ts";
 import type { SealedPower } from "./seal-power.ts";
 import type { StorageGuard } from "./storage-guard.ts";
+import type { SaveInstallResult } from "./track-install-results.ts";
 
 export type JobText =
   | { readonly kind: "redacted"; readonly lines: readonly string[] }

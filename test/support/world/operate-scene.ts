@@ -6,6 +6,7 @@ import { formatCommand } from "../../../src/chatops/format-command.ts";
 import { parseCommand } from "../../../src/chatops/parse-command.ts";
 import type { Cluster } from "../../../src/desired/cluster/cluster.ts";
 import { readSettings } from "../../../src/desired/settings/read-settings.ts";
+import { trackInstallResults } from "../../../src/operations/execution/track-install-results.ts";
 import {
   type ApprovedPlan,
   continueOperation,
@@ -17,7 +18,6 @@ import {
   prepareOperation,
   type RunnerPlace,
 } from "../../../src/operations/operate.ts";
-import { trackInstallResults } from "../../../src/operations/state/install-results.ts";
 import { assertHintsFit } from "../hint-flags.ts";
 import { requirePlan } from "./require-plan.ts";
 // Loaded ahead: the virtual clock would jump while the operation waits for this import.

@@ -17,6 +17,7 @@ import type { ComponentProbe, ImageRegistry, KubernetesProbe, NodeProbe, ObjectP
 import type { Storage } from "../../../health/storage/system-reading.ts";
 import type { PlanPorts, PlanResult } from "../../../plan/plan-request.ts";
 import type { Detail } from "../../execution/record-progress.ts";
+import type { SaveInstallResult } from "../../execution/track-install-results.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { ClusterLock, LockHolder } from "../../ports/cluster-lock.ts";
 import type { Helmfile, HelmVersions } from "../../ports/helmfile.ts";
@@ -28,7 +29,6 @@ import type { KeptSnapshot, SnapshotChecks, SnapshotSource, SnapshotStore } from
 import type { Deliveries } from "../../rules/interrupted-change.ts";
 import type { Conflict } from "../../rules/last-applied.ts";
 import type { TaskKind, TimeEstimate } from "../../state/estimate-time.ts";
-import type { SaveInstallResult } from "../../state/install-results.ts";
 import type { ObjectChange } from "../../state/object-change.ts";
 import type { OperationProgress, Reason, SuggestedChange } from "../../state/operation.ts";
 import type { JournalApproval, OperationRecord } from "../../state/operation-record.ts";
