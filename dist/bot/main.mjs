@@ -43104,6 +43104,7 @@ var required2 = (spec) => mark(spec, { required: true });
 var pointer = (spec) => mark(spec, { pointer: true });
 var kept = (spec) => mark(spec, { kept: true });
 var shown = (visibility, spec) => mark(spec, { shown: visibility });
+var hidesKeys = (spec) => mark(spec, { hidesKeys: true });
 var zero = (text2, spec) => mark(spec, { zero: text2 });
 var offByDefault = (spec) => mark(spec, { offByDefault: true });
 var trimmed = (spec) => mark(spec, { trimmed: true });
@@ -43260,7 +43261,8 @@ var kubernetesFields = {
       resources,
       extraArgs: shown("arguments", list2("string")),
       kubeNetworkPoliciesEnabled: pointer("bool"),
-      kubeNetworkPoliciesArgs: since("1.15", shown("arguments", list2("string")))
+      kubeNetworkPoliciesArgs: since("1.15", shown("arguments", list2("string"))),
+      healthzPort: since("1.15", uint16)
     })
   ),
   KubeInlineManifestConfig: since("1.14", object2({ name: requiredString, manifest: shown("text", kept("string")) })),
@@ -43355,12 +43357,12 @@ var bgpNeighbor = object2({
   bfd: pointer(bfd),
   authPassword: since("1.15", shown("secret", "string")),
   ebgpMultiHop: since("1.15", uint8),
-  gracefulRestart: since("1.15", pointer(object2({ enabled: pointer("bool"), notification: pointer("bool") })))
+  gracefulRestart: since("1.15", pointer(object2({ enabled: "bool", notification: pointer("bool") })))
 });
 var address2 = object2({
   address: required2(kept("cidr")),
   routePriority: pointer(uint32),
-  scope: since("1.15", "string")
+  scope: since("1.15", pointer(oneOf("global", "link", "host")))
 });
 var route = object2({
   destination: "cidr",
@@ -43592,7 +43594,7 @@ var networkFields = {
     object2({
       nameservers: list2(nameserver),
       searchDomains: object2({
-        domains: replacedSince("1.14", pointer(list2("string"))),
+        domains: replacedSince("1.14.1", pointer(list2("string"))),
         disableDefault: pointer("bool")
       }),
       hostDNS: since("1.14", hostDNS)
@@ -44100,7 +44102,7 @@ var nfsTransport = pointer(oneOf("tcp", "tcp6", "udp", "udp6"));
 var nfs = object2({
   server: requiredString,
   path: requiredString,
-  version: kept(oneOf("3", "4", "4.1", "4.2")),
+  version: zero("3", kept(oneOf("3", "4", "4.1", "4.2"))),
   port: uint16,
   transport: nfsTransport,
   mountPort: uint16,
@@ -44170,9 +44172,9 @@ var filesystem = object2({
 var userMount = object2({
   disableAccessTime: pointer("bool"),
   secure: pointer("bool"),
-  owner: since("1.15", pointer("string")),
-  group: since("1.15", pointer("string")),
-  mode: since("1.15", pointer("string"))
+  owner: since("1.15", pointer(uint32)),
+  group: since("1.15", pointer(uint32)),
+  mode: since("1.15", pointer("file-mode"))
 });
 var mount = object2({ secure: pointer("bool"), disableAccessTime: since("1.14", pointer("bool")) });
 var storageFields = {
@@ -44375,7 +44377,7 @@ var systemFields = {
 };
 
 // src/talos/fields/workload-fields.ts
-var containerRunAs = object2({ uid: pointer(int4(0, 2147483647)), gid: pointer(int4(0, 2147483647)) });
+var containerRunAs = object2({ uid: pointer(uint32), gid: pointer(uint32) });
 var mountOptions = list2(oneOf("ro", "rw", "noexec", "nosuid", "nodev", "noatime", "rbind", "rshared"));
 var volumeMount2 = object2({ name: requiredString, destination: requiredString, options: mountOptions });
 var containerMount = object2({
@@ -44385,12 +44387,13 @@ var containerMount = object2({
   hostPath: pointer(object2({ source: requiredString, destination: requiredString, options: mountOptions }))
 });
 var containerDevice = object2({ rawVolume: pointer(object2({ name: requiredString, destination: requiredString })) });
+var seccompProfile = object2({ type: "string", localhostProfile: "string" });
 var containerSecurity = object2({
   profile: oneOf("restricted", "privileged"),
   capabilities: pointer(object2({ add: list2("string"), drop: list2("string") })),
   machinedAccess: "bool",
-  readOnlyRootFS: since("1.15", pointer("bool")),
-  seccompProfile: since("1.15", shorthand("type", pointer(object2({ type: "string", localhostProfile: "string" }))))
+  seccompProfile: since("1.15", merged("replace", shorthand("type", pointer(seccompProfile)))),
+  readOnlyRootFS: since("1.15", pointer("bool"))
 });
 var containerLimits = object2({
   cpu: "string",
@@ -44416,14 +44419,14 @@ var healthCheck = object2({
 });
 var containerLifecycle = object2({
   dependsOn: pointer(containerDependsOn),
-  healthCheck: pointer(healthCheck),
+  healthCheck: merged("replace", pointer(healthCheck)),
   stopTimeout: pointer("duration"),
   restart: pointer(
     object2({ policy: "string", maxRetries: pointer("int"), delay: pointer("duration"), maxDelay: pointer("duration") })
   )
 });
 var cpuSet = pointer(object2({ cpus: kept("string") }));
-var cpuSlice = object2({ name: kept("string"), cpus: kept("string"), exclusive: "bool" });
+var cpuSlice = object2({ name: kept("string"), cpus: kept("string"), exclusive: pointer("bool") });
 var memoryLimit = pointer(object2({ memory: pointer(object2({ limit: "byte-size-or-percent" })) }));
 var inlineFile = object2({ mode: pointer("file-mode"), contents: shown("text", kept("string")) });
 var toggle = object2({ enabled: pointer("bool") });
@@ -44444,8 +44447,7 @@ var guestMemory = object2({
 var guestImage = object2({
   library: kept("string"),
   file: kept("string"),
-  digest: shown("public", "string"),
-  mode: oneOf("copy", "linked")
+  digest: shown("public", "string")
 });
 var guestDisk = object2({
   name: kept("string"),
@@ -44461,11 +44463,14 @@ var guestInterface = object2({
   name: kept("string"),
   link: kept("string"),
   hardwareAddr: "mac",
-  attachment: "string",
-  trustGuestRxFilters: pointer("bool")
+  trustGuestRxFilters: pointer("bool"),
+  attachment: zero("macvtap", oneOf("macvtap", "bridge"))
 });
-var guestTimer = pointer(object2({ tickPolicy: "string" }));
-var guestTimers = object2({ rtc: guestTimer, pit: guestTimer, hpet: pointer(toggle) });
+var guestTimers = object2({
+  hpet: toggle,
+  rtc: object2({ tickPolicy: oneOf("catchup", "delay") }),
+  pit: object2({ tickPolicy: oneOf("delay", "discard") })
+});
 var cloudInit = object2({
   pool: kept("string"),
   metaData: shown("text", "string"),
@@ -44515,7 +44520,10 @@ var workloadFields = {
       virtualMachines: pointer(object2({ cpus: kept("string"), slices: merged("replace", list2(cpuSlice)) }))
     })
   ),
-  InlineDataVolumeConfig: since("1.15", object2({ name: requiredString, secret: "bool", files: kept(map2(inlineFile)) })),
+  InlineDataVolumeConfig: since(
+    "1.15",
+    object2({ name: requiredString, secret: "bool", files: hidesKeys(kept(map2(inlineFile))) })
+  ),
   StoragePoolConfig: since("1.15", object2({ name: requiredString, volume: kept(object2({ name: kept("string") })) })),
   VirtualMachineConfig: since(
     "1.15",
@@ -44523,7 +44531,7 @@ var workloadFields = {
       name: requiredString,
       profile: pointer("string"),
       powerState: kept(oneOf("running", "stopped", "suspended")),
-      cpu: kept(object2({ count: kept(uint32), limit: "string", topology: guestTopology })),
+      cpu: kept(object2({ count: kept(uint32), limit: "string", topology: guestTopology, slice: "string" })),
       memory: kept(guestMemory),
       firmware: kept(object2({ type: kept(oneOf("uefi", "bios")), secureBoot: toggle })),
       disks: merged({ key: "name" }, list2(guestDisk)),
@@ -44940,8 +44948,11 @@ function normalize(node3, field2) {
   return normalizedSubtrees.get(
     node3,
     field2,
-    () => node3.kind === "map" ? normalizeMap(node3, field2) : normalizeList(node3, field2)
+    () => node3.kind === "map" ? toShorthand(normalizeMap(node3, field2), field2) : normalizeList(node3, field2)
   );
+}
+function toShorthand(map3, { shorthand: shorthand2 }) {
+  return shorthand2 !== void 0 && map3.entries.size === 1 ? map3.entries.get(shorthand2) ?? map3 : map3;
 }
 function normalizeList(list3, field2) {
   return mapChildren(
@@ -46269,7 +46280,7 @@ function redactLiveTree(root, document, secrets2) {
       return redactPair(live, desired?.kind === "scalar" ? desired : void 0, place, secrets2);
     return toMap(live, (key, value) => {
       const desiredValue = desired?.kind === "map" ? desired.entries.get(key) : void 0;
-      const redactedKey = desiredValue ? redactKey(key, place, secrets2) : asOld(redactLiveKey(key, secrets2));
+      const redactedKey = desiredValue ? redactKey(key, place, secrets2) : asOld(redactLiveKey(key, place, secrets2));
       if (path5.length === 0 && key === "kind") return [key, redactDesired(value, placeBelow(place, key), secrets2)];
       return [redactedKey, redact2(value, desiredValue, placeBelow(place, key), [...path5, key])];
     });
@@ -46309,10 +46320,12 @@ function toMap(map3, redact2) {
   return { kind: "map", entries: entries2 };
 }
 function redactKey(key, place, secrets2) {
+  if (place.field?.hidesKeys && !secrets2.sources.hasConfigs) return placeholder2();
   if (isInProgram(place)) return replaceRanges(key, [...findCertainShapes(key), ...secrets2.find(key)]);
   return secrets2.replace(key, "setting");
 }
-function redactLiveKey(key, secrets2) {
+function redactLiveKey(key, place, secrets2) {
+  if (place.field?.hidesKeys && !secrets2.sources.trustedTexts.has(key)) return placeholder2();
   return secrets2.forLive.replace(key, "setting");
 }
 
@@ -46477,8 +46490,8 @@ function redactPath({ kind, path: path5 }, id2, secrets2) {
   return path5.map((step, index) => {
     if (typeof step === "number") return step;
     const isLive = kind === "removed" && index === path5.length - 1;
-    if (isLive) return redactLiveKey(step, secrets2);
-    return redactKey(step, path5.slice(0, index).reduce(placeBelow, documentPlace(id2)), secrets2);
+    const place = path5.slice(0, index).reduce(placeBelow, documentPlace(id2));
+    return isLive ? redactLiveKey(step, place, secrets2) : redactKey(step, place, secrets2);
   });
 }
 function redactRebootPaths(paths2, documents, secrets2) {
@@ -46788,6 +46801,7 @@ var checkCodes = {
   },
   job_invalid: {
     isSurprise: false,
+    isInRepository: true,
     areas: [],
     severity: "error",
     when: "a Job's file is missing, or isn't one `batch/v1` Job with a name and a namespace",
@@ -46816,7 +46830,14 @@ var configCodes = {
     areas: ["nodes"],
     severity: "warning",
     when: "a node doesn't run its stored config. A plan reports it if the node may not come back from its reboot, or if the change depends on the failing controller",
-    fix: "Fix the config, and run `sync`."
+    fix: "Fix the config, and run `sync`.",
+    otherCases: [
+      {
+        severity: "error; warning with `--allow control-plane`",
+        when: "`restore` would wipe a node whose etcd settings fail, or differ from the repository's",
+        fix: "If the settings have stopped etcd, correct them and run `sync` instead."
+      }
+    ]
   },
   effect_unreadable: {
     isSurprise: false,
@@ -46834,6 +46855,7 @@ var configCodes = {
   },
   key_in_use: {
     isSurprise: false,
+    isInRepository: true,
     areas: [],
     severity: "error",
     when: "the repository has an older CA than the nodes, or lacks the key that encrypts their Secrets",
@@ -46848,6 +46870,7 @@ var configCodes = {
   },
   config_invalid: {
     isSurprise: false,
+    isInRepository: true,
     areas: [],
     severity: "error",
     when: "a node's config is invalid, or its role or address is unknown",
@@ -46933,7 +46956,7 @@ var etcdCodes = {
     isSurprise: false,
     areas: [],
     severity: "error; info if you have accepted it",
-    when: "the only control plane node would go down",
+    when: "the only control plane node, or its etcd, would go down",
     fix: "Add `--accept-downtime`."
   },
   etcd_degraded: {
@@ -47053,7 +47076,7 @@ var etcdCodes = {
     areas: ["etcd"],
     severity: "error",
     when: "etcd's state can't be read",
-    fix: "Check the connection to the control plane nodes, and `talosctl logs etcd`."
+    fix: "Check the connection to the control plane nodes, and why etcd is down on each of them."
   }
 };
 
@@ -47061,6 +47084,7 @@ var etcdCodes = {
 var imageCodes = {
   version_path: {
     isSurprise: false,
+    isInRepository: true,
     areas: [],
     severity: "error",
     when: "the upgrade skips a minor Talos version, or the installer would refuse the node",
@@ -47075,6 +47099,7 @@ var imageCodes = {
   },
   talos_unsupported: {
     isSurprise: false,
+    isInRepository: true,
     areas: [],
     severity: "error",
     when: "the command would change a node that runs a Talos version before 1.9, or would install such a version",
@@ -47082,6 +47107,7 @@ var imageCodes = {
   },
   image_missing: {
     isSurprise: false,
+    isInRepository: true,
     areas: [],
     severity: "error",
     when: "the registry doesn't have the image and can't build it",
@@ -47099,7 +47125,7 @@ var imageCodes = {
     isSurprise: true,
     areas: [],
     severity: "warning",
-    when: "a new minor version of Talos changes a default or an extension that the node uses",
+    when: "a new version of Talos changes a default or an extension that the node uses",
     fix: "Prepare for it before you approve."
   },
   version_unchecked: {
@@ -47169,11 +47195,12 @@ var imageCodes = {
     isSurprise: false,
     areas: [],
     severity: "error",
-    when: "the node may boot an untested Talos without a fallback: in a rollback to an unrecorded boot entry, after a failed installer, or in an install before the last upgrade has been ready",
+    when: "the node may boot an untested Talos without a fallback: in a rollback to an unrecorded boot entry, after a failed installer or a write to META, or in an install before the last upgrade has been ready",
     fix: "Follow the hint, or add `--allow lose-fallback` if you can reach the node's console."
   },
   secure_boot_installer: {
     isSurprise: false,
+    isInRepository: true,
     areas: [],
     severity: "error; warning if the node already runs a custom installer",
     when: "only one of the node and the installer uses Secure Boot, or the signature is unknown",
@@ -47226,6 +47253,7 @@ var kubernetesCodes = {
   },
   kubernetes_version: {
     isSurprise: false,
+    isInRepository: true,
     areas: ["Kubernetes"],
     severity: "error",
     when: "Talos doesn't support the version, or `upgrade-k8s` would skip or downgrade a minor version",
@@ -47289,6 +47317,7 @@ var kubernetesCodes = {
   },
   kubernetes_removed_feature: {
     isSurprise: false,
+    isInRepository: true,
     areas: ["Kubernetes"],
     severity: "error",
     when: "the new version removes or locks a flag, feature gate, admission plugin or API that you use",
