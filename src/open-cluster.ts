@@ -118,8 +118,8 @@ function listCredentials({ secrets }: Cluster, { environment }: ClusterOptions):
   });
 }
 
-/** How long a diff waits for each answer from Kubernetes. A diff has to work while Kubernetes is down. */
-const diffLimitMs = 5_000;
+/** How long to wait for an answer that we can do without. Diffs and repairs have to work while Kubernetes is down. */
+const briefMs = 5_000;
 
 /** Opens read-only access to the live configs, the secret stores and the inactive changes. The caller closes it. */
 export async function openPlanAccess(
@@ -132,14 +132,13 @@ export async function openPlanAccess(
     connect(cluster, nodes, options),
     openStores(cluster, files, options),
   ]);
-  const { talos, kubernetes, close } = connection;
+  const { talos, kubernetes, readMerges, close } = connection;
 
-  const read = async (abortable: Abortable) =>
-    (await withDiffLimit((limited) => kubernetes.lock.readMerges(limited), abortable)).inactive ?? [];
+  const read = async (abortable: Abortable) => (await readMerges(abortable)).inactive ?? [];
   const inactive = { read, nodes: talos.nodes, liveNodes: talos.liveNodes, kubernetes: kubernetes.probe };
 
   const observe: KubernetesProbe["observe"] = async (scope) =>
-    (await withDiffLimit((limited) => kubernetes.probe.observe({ ...scope, ...limited }), scope).catch(
+    (await askBriefly((limited) => kubernetes.probe.observe({ ...scope, ...limited }), scope).catch(
       ignoreUserError,
     )) ?? { kind: "problem", problem: { kind: "timeout", message: noResponse } };
   const probes = { nodes: talos.nodes, kubernetes: { ...kubernetes.probe, observe } };
@@ -150,10 +149,10 @@ export async function openPlanAccess(
 
 const noResponse = "The Kubernetes API didn't respond in time";
 
-/** Reads from Kubernetes for a diff. @throws UserError `kubernetes_unreachable` after `diffLimitMs` */
-function withDiffLimit<Value>(read: (abortable: Abortable) => Promise<Value>, { signal }: Abortable) {
+/** Reads from Kubernetes. @throws UserError `kubernetes_unreachable` after `briefMs` */
+function askBriefly<Value>(read: (abortable: Abortable) => Promise<Value>, { signal }: Abortable) {
   const whenLate = () => new UserError(noResponse, { code: "kubernetes_unreachable" });
-  return callWithin(read, { ms: diffLimitMs, whenLate, signal });
+  return callWithin(read, { ms: briefMs, whenLate, signal });
 }
 
 /** Opens read-only access to the nodes, Kubernetes and the lock. The caller closes it. */
@@ -334,11 +333,9 @@ async function connect(
     kubernetes.close();
     talos.close();
   };
-  const { saveInstallResult, ...readers } = trackInstallResults(talos, {
-    readMerges: (abortable) => withDiffLimit((limited) => kubernetes.lock.readMerges(limited), abortable),
-    saveMerges: kubernetes.lock.saveMerges,
-  });
-  return { talos: { ...talos, ...readers }, kubernetes, saveInstallResult, close };
+  const readMerges = (abortable: Abortable) => askBriefly((limited) => kubernetes.lock.readMerges(limited), abortable);
+  const { saveInstallResult, ...readers } = trackInstallResults(talos, { ...kubernetes.lock, readMerges });
+  return { talos: { ...talos, ...readers }, kubernetes, readMerges, saveInstallResult, close };
 }
 
 async function readKubeconfig(talos: TalosConnection, nodes: readonly Node[], { onSecret, signal }: ClusterOptions) {

@@ -67,6 +67,11 @@ export function isApprovable(command: Command): boolean {
   return (risk === "change" || risk === "destroy") && command.name !== "lock" && command.name !== "abort";
 }
 
+/** Checks whether the command has the flag `--allow`. */
+export function takesConsents({ name }: Pick<Command, "name">): boolean {
+  return findCommand(name)?.flags.some((flag) => flag.name === "allow") ?? false;
+}
+
 /** Checks whether a command issues credentials. */
 export function isCredentialCommand(command: Command): command is Command & CredentialCommand {
   return command.name in credentialCommands;

@@ -1,5 +1,6 @@
 /** Plans the recovery commands: `join`, `replace`, `restore` and `reset-cluster`. Read-only. */
 
+import { takesConsents } from "../../chatops/command-table.ts";
 import { etcdSources } from "../../health/etcd-members.ts";
 import { asWarning, type GateFinding } from "../../health/gate.ts";
 import { gatePendingFallback } from "../../health/gates/gate-boot-entries.ts";
@@ -49,8 +50,8 @@ export async function prepareRecovery(
   const findings = [
     ...plan.findings,
     ...involved.flatMap((observed) => [...gateIdentity(observation, observed, intent), ...gateNodeRole(observed)]),
-    // `reset-cluster` takes no consents, and its confirmation already gives up the nodes.
-    ...(command.name === "reset-cluster" ? lostFallbacks.map(asWarning).map(withoutOffer) : lostFallbacks),
+    // A recovery without `--allow` has a confirmation that already gives up the nodes.
+    ...(takesConsents(command) ? lostFallbacks : lostFallbacks.map(asWarning).map(withoutOffer)),
     ...gateTalosLimits(spec, intent.nodes, observation),
     ...gateRunner(intent, place),
     // Only warn, because the other upgrade tool may be waiting for the node that this command recovers.

@@ -6,7 +6,7 @@
  */
 
 import type { Node } from "../../desired/cluster/cluster.ts";
-import type { BootFacts, InstallRecord } from "../../diff/install-record.ts";
+import { type BootFacts, type InstallRecord, pendingInstall } from "../../diff/install-record.ts";
 import type { InstallResult } from "../../diff/install-schema.ts";
 import type { LiveNodes } from "../../diff/live-nodes.ts";
 import type { Abortable, NodeProbe } from "../../health/probes.ts";
@@ -22,6 +22,7 @@ export function trackInstallResults<Nodes extends NodeProbe>(
   lock: Pick<ClusterLock, "readMerges" | "saveMerges">,
 ): { readonly nodes: Nodes; readonly liveNodes: LiveNodes; readonly saveInstallResult: SaveInstallResult } {
   const known = new Map<string, InstallResult["state"]>();
+  const final = new Set<string>();
   let hasRead = false;
   let lastSave: Promise<unknown> = Promise.resolve();
 
@@ -30,7 +31,11 @@ export function trackInstallResults<Nodes extends NodeProbe>(
     if (install?.state !== "started" || install.isDamaged) return facts;
 
     const key = keyOf(address, install);
-    if (!known.has(key)) await readResults(abortable).catch(ignoreUserError);
+    if (!known.has(key) && !final.has(key)) {
+      await readResults(abortable).catch(ignoreUserError);
+      // After the reboot, an install can't get a result anymore.
+      if (pendingInstall(facts) === undefined) final.add(key);
+    }
 
     const state = known.get(key);
     if (state === "installed") return { ...facts, install: { ...install, state } };

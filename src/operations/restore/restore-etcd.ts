@@ -17,6 +17,7 @@ import type { WaitContext } from "../execution/node-task.ts";
 import { retry, retryOutage, waitWhile } from "../execution/poll.ts";
 import type { Detail } from "../execution/record-progress.ts";
 import type { VerifiedSnapshot } from "../ports/snapshot-store.ts";
+import { awaitInstaller } from "../steps/boot-entries.ts";
 import { bootstrapEtcd, findEtcdStart, firstControlPlane } from "../steps/bootstrap-etcd.ts";
 import { quoteEtcd } from "../steps/quote-etcd.ts";
 import { openNodeContext, passGate, setupSeconds, stopIfAsked, waitUntilJoined } from "../steps/recovery-steps.ts";
@@ -102,6 +103,7 @@ async function wipeSurvivors({ survivors, observation }: RestorePlan, execution:
   for (const { node, partitions } of survivors) {
     stopIfAsked(execution);
     const context = openNodeContext(node, observation, execution);
+    await awaitInstaller(context);
     const freshObservation = await context.step("check", () =>
       passGate((now) => [...gateRestore(now), ...gateUnreachableControlPlane(now)], execution),
     );

@@ -12,8 +12,9 @@ import { hashImage, type InstallRecord, pendingInstall } from "../../diff/instal
 import type { InstallResult } from "../../diff/install-schema.ts";
 import type { NodeTarget } from "../../health/intent.ts";
 import type { NodeFacts } from "../../health/observation.ts";
+import { factsIn } from "../../health/observe-cluster.ts";
 import { ignoreUserError, UserError } from "../../shared/errors.ts";
-import { factsOf, type NodeContext, type StepContext, type WaitContext } from "../execution/node-task.ts";
+import { factsOf, type StepContext, type WaitContext } from "../execution/node-task.ts";
 import { apiSeconds, poll, retry, retryKubernetes, retryNode, withTimeout } from "../execution/poll.ts";
 import type { Detail } from "../execution/record-progress.ts";
 import type { PowerControl } from "../ports/node-control.ts";
@@ -107,10 +108,11 @@ export async function adoptInstall(context: StepContext, before: NodeFacts, pend
  * process. See Talos v1.15.0, internal/app/lifecycle/container.go.
  * @throws UserError `node_busy` if it is still running after the install timeout
  */
-export async function awaitInstaller(context: NodeContext): Promise<void> {
-  const { node, reading, ports, limits, clock, signal } = context;
-  const pending = reading.kind === "read" ? pendingInstall(reading.facts) : undefined;
-  if (pending?.state !== "started") return;
+export async function awaitInstaller(context: WaitContext): Promise<void> {
+  const { node, observation, ports, limits, clock, signal } = context;
+  const facts = factsIn(observation, node.name);
+  const pending = facts && pendingInstall(facts);
+  if (pending?.state !== "started" || pending.risk === "failed") return;
 
   const hasEnded = async () => {
     const processes = await retryNode(() => ports.components.resources(node, processKind, { signal }), context);

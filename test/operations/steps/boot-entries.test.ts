@@ -1,13 +1,18 @@
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 import { gateBootEntries } from "../../../src/health/gates/gate-boot-entries.ts";
 import { factsOf, viewOf } from "../../../src/operations/execution/node-task.ts";
+import { trackInstallResults } from "../../../src/operations/execution/track-install-results.ts";
 import { upgradeOperation } from "../../../src/operations/upgrade/definition.ts";
 import { UserError } from "../../../src/shared/errors.ts";
 import { clusterToRecover, snapshotName } from "../../support/world/cluster-to-recover.ts";
+import { openPorts } from "../../support/world/open-ports.ts";
 import { nextImage, operateScene, type Scene } from "../../support/world/operate-scene.ts";
 import { needsReboot, since112, syncing, versionedConfig } from "../../support/world/sync-configs.ts";
 
 const upgrade = "upgrade w1 --version v1.13.9";
+const installerProcess = { id: "installer", spec: {}, version: 1, createdAt: 0, updatedAt: 0 };
+
+const calm = { signal: new AbortController().signal };
 
 const bootWrites = ({ world }: Scene) =>
   world.log.flatMap((line) => /^(install|reboot|rollback) w1$/.exec(line)?.[1] ?? []);
@@ -221,6 +226,20 @@ test("upgrade --stage is refused while the node boots", async () => {
   );
 });
 
+test("restore doesn't wipe a node while its installer runs", async () => {
+  const scene = await clusterToRecover({ lost: ["m2", "m3"] });
+  const { world } = scene;
+  const one = world.at("m1");
+  const pending = { version: "v1.13.9", imageHash: "", previous: one.runs, startedAt: 1, state: "started" } as const;
+  one.install = { ...pending, bootId: String(one.bootTime) };
+  world.talosResources = (_, type) => (type.startsWith("ServicePIDs") ? [installerProcess] : []);
+
+  const result = await scene.operate(`restore ${snapshotName} --allow lose-fallback`);
+
+  expect(result).toHaveProperty("progress.reason.code", "node_busy");
+  expect(world.log).not.toContainEqual(expect.stringMatching(/^reset m1/));
+});
+
 describe("after an install with an unknown result", () => {
   test("continue reboots instead of installing again", async () => {
     const scene = await operateScene();
@@ -240,10 +259,7 @@ describe("after an install with an unknown result", () => {
     await killAfterInstall(scene);
     const endsAt = world.time.now() + minutes * 60_000;
     const isRunning = () => world.time.now() < endsAt;
-    world.talosResources = (_, type) =>
-      type.startsWith("ServicePIDs") && isRunning()
-        ? [{ id: "installer", spec: {}, version: 1, createdAt: 0, updatedAt: 0 }]
-        : [];
+    world.talosResources = (_, type) => (type.startsWith("ServicePIDs") && isRunning() ? [installerProcess] : []);
     const process = world.process("laptop-again");
     const early: string[] = [];
     process.afterWrite = (what) => early.push(...(what === "reboot w1" && isRunning() ? [what] : []));
@@ -251,6 +267,34 @@ describe("after an install with an unknown result", () => {
     await (line === "continue" ? scene.continue({ process }) : scene.operate(line, { process }));
 
     expect([bootWrites(scene), early]).toEqual([writes, []]);
+  });
+
+  test("a reboot doesn't wait for an installer that is known to have failed", async () => {
+    const scene = await operateScene();
+    const { world } = scene;
+    await scene.operate(`${upgrade} --stage`);
+    for (const result of Object.values(world.merges.installs ?? {})) Object.assign(result, { state: "failed" });
+    world.talosResources = (_, type) => (type.startsWith("ServicePIDs") ? [installerProcess] : []);
+
+    expect(await scene.operate("reboot w1 --allow lose-fallback")).toHaveProperty("progress.state", "succeeded");
+  });
+
+  test.each([
+    { when: "before", reads: 3 },
+    { when: "after", reads: 1 },
+  ])("three observations $when the reboot look for the result $reads times", async ({ when, reads }) => {
+    const scene = await operateScene();
+    const { world } = scene;
+    await killAfterInstall(scene);
+    const one = world.at("w1");
+    if (when === "after") Object.assign(one.install ?? {}, { bootId: "earlier" });
+    const ports = openPorts(world, world.process("reader"));
+    const readMerges = vi.fn(async () => ({}));
+    const { nodes } = trackInstallResults(ports, { ...ports.lock, readMerges });
+
+    for (let count = 0; count < 3; count++) await nodes.observe(one.node, calm);
+
+    expect(readMerges).toHaveBeenCalledTimes(reads);
   });
 
   test("continue installs in a new boot if the first install had failed", async () => {

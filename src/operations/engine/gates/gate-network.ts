@@ -1,4 +1,4 @@
-import { findCommand, flagsOf } from "../../../chatops/command-table.ts";
+import { takesConsents } from "../../../chatops/command-table.ts";
 import type { GateFinding } from "../../../health/gate.ts";
 import { factsIn } from "../../../health/observe-cluster.ts";
 import { requireConsent } from "../../../health/require-consent.ts";
@@ -54,9 +54,8 @@ export function gateInterruptedUndo(
   const message = `The unfinished operation hasn't rolled back its network change on ${shortList(names, 8)}`;
   const evidence = ["a node went offline after that change, and these nodes can follow"];
   const finding = { code: "dangerous_change", message, evidence, hint: finishUndoHint } as const;
-  const spec = findCommand(plan.prepared.command.name);
-  const takesConsents = spec !== undefined && flagsOf(spec).some(({ name }) => name === "allow");
-  return [takesConsents ? requireConsent("network", finding, plan.intent.consents) : { ...finding, severity: "error" }];
+  if (!takesConsents(plan.prepared.command)) return [{ ...finding, severity: "error" }];
+  return [requireConsent("network", finding, plan.intent.consents)];
 }
 
 /** Names the nodes with a network change that isn't tried. */
