@@ -11,6 +11,11 @@ import {
 } from "../support/world/cluster-to-recover.ts";
 import type { World } from "../support/world/world.ts";
 
+const unattendedInstall = `---
+apiVersion: v1alpha1
+kind: UnattendedInstallConfig
+provisioning: { diskSelector: { match: 'disk.dev_path == "/dev/sdb"' } }
+`;
 const restore = "restore latest --confirm main";
 const changes = ({ log }: World) =>
   log
@@ -53,6 +58,17 @@ test.each<RecoveryOptions & { line: string; writes: string }>([
   const { world, operate } = await clusterToRecover(options);
   expect((await operate(line))?.progress).toMatchObject({ state: "succeeded" });
   expect([changes(world), world.healthy.length, world.record]).toEqual([writes, 3, undefined]);
+});
+
+test.each([
+  { desired: installConfig.replace("sda", "sdb"), field: "machine.install.diskSelector" },
+  { desired: installConfig.replace(/ {2}install:.*/s, unattendedInstall), field: "provisioning.diskSelector" },
+])("the hint for a missing disk names $field", async ({ desired, field }) => {
+  const { prepare } = await clusterToRecover({ lost: ["w1"], version: "v1.14.9", desired });
+
+  const { findings } = await prepare("join w1");
+
+  expect(findings.find(({ code }) => code === "disk_not_found")?.hint).toContain(field);
 });
 
 test.each<RecoveryOptions & { line: string; code: string; arrange?: (world: World) => void }>([

@@ -115,6 +115,11 @@ describe.each(modes)("a plan (%s)", (mode) => {
     },
   );
 
+  test("doesn't take an accepted CA for a secret", async () => {
+    const head = patch(at("cluster.acceptedCAs", '[{ crt: "ak://talos/CA" }]'));
+    expect(grantsOf(await diff(mode, head, patch("")))).toEqual([expect.not.stringContaining("A secret")]);
+  });
+
   test.each(ordinary)("lists no grant for %s", async (head, base) => {
     expect(grantsOf(await diff(mode, patch(head), patch(base)))).toEqual([]);
   });

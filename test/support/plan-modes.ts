@@ -13,6 +13,7 @@ type Files = Readonly<Record<string, string>>;
 export const caKey = btoa("-----BEGIN KEY----- of the Talos CA");
 const values: Files = {
   "ak://talos/CA_KEY": caKey,
+  "ak://talos/CA": btoa("-----BEGIN CERTIFICATE----- of another CA"),
   "ak://talos/TOKEN": "abcdef.0123456789abcdef",
   "ak://talos/PASSWORD": "correct-horse-battery",
   "ak://talos/REGISTRY": "registry.corp.example",

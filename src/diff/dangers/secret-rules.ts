@@ -172,9 +172,8 @@ function splitSteps(path: string): readonly string[] {
 /** Finds references that are used in a new place, except for cluster keys, certificates and the cluster ID. */
 function findNewSecrets(pair: ConfigPair): readonly WatchedValue[] {
   const isClusterKey = createClusterKeyTest(pair);
-  const isIdOrCertificate = (use: SecretUse) =>
-    idPlaces.includes(placeOf(use)) || findField(use.id.kind, use.path)?.shown === "certificate";
-  const uses = listChangedUses(pair).filter((use) => !isClusterKey(use) && !isIdOrCertificate(use));
+  const isPublic = (use: SecretUse) => idPlaces.includes(placeOf(use)) || isCertificate(use);
+  const uses = listChangedUses(pair).filter((use) => !isClusterKey(use) && !isPublic(use));
   if (uses.length === 0) return [];
 
   const baseUses = new Set(listAllUses(pair.live).map(identifyUse));
@@ -191,6 +190,11 @@ function findNewSecrets(pair: ConfigPair): readonly WatchedValue[] {
     return isResolved && use.replaces.text.includes(use.text);
   };
   return uses.filter((use) => !isExistingUse(use)).map(toWatchedValue);
+}
+
+/** Checks whether the reference is in a field for a certificate, or in a list of certificates. */
+function isCertificate({ id, path }: SecretUse): boolean {
+  return path.some((_, index) => findField(id.kind, path.slice(0, index + 1))?.shown === "certificate");
 }
 
 /**

@@ -78,7 +78,7 @@ async function gateConfig(
     {
       ...refusal(node, `its other boot entry ${entryDescription}, which can't read its config`),
       evidence: errors.map(({ message }) => message),
-      hint: "Apply a config that the older Talos can read, then run `<command>`.",
+      hint: `Revert the upgrade in the repository, and run \`sync ${node.name}\`. It changes the config before it downgrades.`,
     },
   ];
 }

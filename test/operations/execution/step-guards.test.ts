@@ -186,6 +186,7 @@ describe("rollback", () => {
       atStep("w1", "check", () => Object.assign(world.at("w1"), { staged })),
     );
     expect(result?.progress.reason?.message).toContain("can't read its config");
+    expect(result?.progress.reason?.hint).toContain("sync w1");
     expect(nodeWrites(world)).toEqual([]);
   });
 });

@@ -2,10 +2,12 @@ import type { Node } from "../../../desired/cluster/cluster.ts";
 import type { BareMachine, DiskVolume, MachineDisk } from "../../../health/bare-machine.ts";
 import type { GateCode, GateFinding } from "../../../health/gate.ts";
 import { diskSizeText } from "../../../shared/plain-text.ts";
+import { findUnattendedInstall, type MachineConfig } from "../../../talos/tree/machine-config.ts";
 
 /** Reports an install disk that is missing, unread or ambiguous, or may hold old etcd data. */
 export function gateDisks(
   { name, role }: Node,
+  config: MachineConfig,
   machine: BareMachine,
   matches: readonly MachineDisk[],
 ): readonly GateFinding[] {
@@ -16,7 +18,9 @@ export function gateDisks(
     { code, severity, message, evidence, hint, node: name },
   ];
 
-  const selectHint = "Set `machine.install.diskSelector.serial` to the serial number of the right disk.";
+  const selectHint = findUnattendedInstall(config)
+    ? 'In `UnattendedInstallConfig`, set `provisioning.diskSelector.match` to `disk.serial == "<serial number>"`.'
+    : "Set `machine.install.diskSelector.serial` to the serial number of the right disk.";
   if (disk === undefined) {
     return report("disk_not_found", "error", `The config of ${name} selects none of its disks`, selectHint);
   }

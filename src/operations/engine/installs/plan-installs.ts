@@ -159,7 +159,7 @@ async function planInstall(
   const [disk] = matches;
 
   const findings: GateFinding[] = [];
-  if (!machine.isContainer) findings.push(...gateDisks(node, machine, matches));
+  if (!machine.isContainer) findings.push(...gateDisks(node, config, machine, matches));
   const tooOld = await gateBootedVersion(desired, machine);
   findings.push(...(tooOld.length > 0 ? tooOld : gateKeptVersion(desired, machine, target.version)));
   if (needsInstall) {
