@@ -47361,7 +47361,7 @@ var machineCodes = {
     areas: [],
     severity: "error",
     when: "the config selects none of the machine's disks, or Talos hasn't read the disk yet",
-    fix: "Select one of the listed disks in `machine.install`."
+    fix: "Select one of the listed disks in `UnattendedInstallConfig` or `machine.install`."
   },
   disk_ambiguous: {
     isSurprise: true,
